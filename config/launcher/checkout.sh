@@ -56,7 +56,7 @@ before_command() {
   answer_from_help "$@"
   [[ $1 == bench ]] || return 0
   case ${2:-} in
-    compare | archive) ensure_trained raft-store ;;
+    compare | cost | archive) ensure_trained raft-store ;;
     gateway | cluster | overload | soak | history | verify) ensure_trained raft-store api-gateway ;;
     workloads) with_nodes=yes ensure_trained api-gateway ;;
   esac

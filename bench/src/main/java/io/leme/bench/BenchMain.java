@@ -18,6 +18,7 @@ import picocli.CommandLine.Spec;
             RangeCommand.class,
             WatchCommand.class,
             CompareCommand.class,
+            CostCommand.class,
             GatewayCommand.class,
             ClusterCommand.class,
             OverloadCommand.class,

@@ -1,11 +1,7 @@
 package io.leme.bench;
 
-import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.PkiDirectory;
+import io.leme.bench.cluster.ClusterCertificates;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -26,9 +22,7 @@ final class CertificatesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var keys = PkiDirectory.open(directory, Clock.systemUTC(), new SecureRandom());
-        List<String> hosts = List.of("localhost", "127.0.0.1");
-        var _ = keys.identity("member", CertificateProfile.peer("member", hosts));
+        var _ = ClusterCertificates.create(directory);
         return 0;
     }
 }

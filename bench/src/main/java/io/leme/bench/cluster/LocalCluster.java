@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/// Cluster of one to five processes of one server program, on loopback without TLS, with all data
-/// below one directory.
+/// Cluster of one to five processes of one server program, on loopback, with all data below one
+/// directory.
 ///
 /// Any thread may read its state. Only one at a time may start, restart and close members.
 public final class LocalCluster implements AutoCloseable {
@@ -27,6 +27,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LinkProxy> proxies;
     private final Link link;
     private final Path directory;
+    private final Optional<ClusterCertificates> certificates;
     private volatile List<ServerProcess> members = List.of();
     private Duration readyAfter = Duration.ZERO;
     private double cpuSecondsUntilReady;
@@ -35,27 +36,31 @@ public final class LocalCluster implements AutoCloseable {
             ServerProgram program,
             List<MemberAddress> addresses,
             List<LinkProxy> proxies,
-            Link link,
-            Path directory) {
+            Link link, Path directory, boolean tls) {
+        this.certificates = tls ? Optional.of(ClusterCertificates.create(directory.resolve("pki"))) : Optional.empty();
         this.proxies = List.copyOf(proxies);
         this.link = link;
         this.program = program;
-        this.addresses = List.copyOf(addresses);
+        this.addresses = addresses.stream().map(each -> tls ? each.withTls() : each).toList();
         this.directory = directory;
     }
 
-    /// Starts `size` members, and returns when each of them answers a linearizable read.
-    public static LocalCluster start(ServerProgram program, int size, Path directory)
-            throws IOException, InterruptedException {
+    /// Starts `size` members without TLS, and returns when each answers a linearizable read.
+    public static LocalCluster start(ServerProgram program, int size, Path directory) throws IOException, InterruptedException {
+        return start(program, size, directory, false);
+    }
+
+    /// @param tls whether clients and peers use TLS
+    public static LocalCluster start(ServerProgram program, int size, Path directory, boolean tls) throws IOException, InterruptedException {
         LocalCluster cluster =
                 new LocalCluster(
-                        program, MemberAddress.free(size), List.of(), new Link(), directory);
+                        program, MemberAddress.free(size), List.of(), new Link(), directory, tls);
         cluster.startAll();
         return cluster;
     }
 
     /// Like [#start], with a proxy in front of each peer port, for [#setRoundTrip].
-    public static LocalCluster startBehindProxies(ServerProgram program, int size, Path directory)
+    public static LocalCluster startBehindProxies(ServerProgram program, int size, Path directory, boolean tls)
             throws IOException, InterruptedException {
         List<LinkProxy> proxies = new ArrayList<>();
         Link link = new Link();
@@ -71,7 +76,7 @@ public final class LocalCluster implements AutoCloseable {
                 proxy.forwardTo(address.peerUrl().getPort(), link);
                 addresses.add(address.behind(proxy.port()));
             }
-            LocalCluster cluster = new LocalCluster(program, addresses, proxies, link, directory);
+            LocalCluster cluster = new LocalCluster(program, addresses, proxies, link, directory, tls);
             cluster.startAll();
             return cluster;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -110,6 +115,7 @@ public final class LocalCluster implements AutoCloseable {
         List<String> command = new ArrayList<>(program.commandWithLibrariesIn(libraries));
         command.addAll(self.identityFlags(addresses, directory.resolve(self.name())));
         command.addAll(self.listenerFlags());
+        certificates.ifPresent(files -> command.addAll(files.memberFlags()));
         return ServerProcess.start(command, directory.resolve(self.name() + ".log"));
     }
 
@@ -153,7 +159,7 @@ public final class LocalCluster implements AutoCloseable {
         URI url = addresses.get(number).clientUrl();
         awaitUntil(deadline, member, () -> ReadinessProbe.acceptsConnections(url));
         // Connects only now, because gRPC retries a refused connection after a second.
-        Target target = new Target(List.of(url), Optional.empty());
+        Target target = new Target(List.of(url), target().tls());
         try (Connections connections = Connections.open(target, 1)) {
             ReadinessProbe readiness = new ReadinessProbe(connections.get(0));
             awaitUntil(deadline, member, readiness::answersRead);
@@ -189,7 +195,7 @@ public final class LocalCluster implements AutoCloseable {
 
     public Target target() {
         List<URI> urls = addresses.stream().map(MemberAddress::clientUrl).toList();
-        return new Target(urls, Optional.empty());
+        return new Target(urls, certificates.map(ClusterCertificates::ofClients));
     }
 
     /// Free space of the file system with the members' data, in bytes.
@@ -200,6 +206,10 @@ public final class LocalCluster implements AutoCloseable {
     /// Size of all members' files, in bytes.
     public long diskBytes() throws IOException {
         return DataDirectory.bytes(directory);
+    }
+
+    public Path dataDirectory(int number) {
+        return directory.resolve(addresses.get(number).name());
     }
 
     public List<Long> processIds() {

@@ -28,6 +28,14 @@ public record MemberAddress(String name, URI clientUrl, URI peerUrl, URI adverti
         return new MemberAddress(name, clientUrl, peerUrl, url(proxyPort));
     }
 
+    MemberAddress withTls() {
+        return new MemberAddress(name, https(clientUrl), https(peerUrl), https(advertisedPeerUrl));
+    }
+
+    private static URI https(URI url) {
+        return URI.create("https://" + url.getAuthority());
+    }
+
     public MemberAddress named(String otherName) {
         return new MemberAddress(otherName, clientUrl, peerUrl, advertisedPeerUrl);
     }

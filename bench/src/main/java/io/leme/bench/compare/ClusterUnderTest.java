@@ -31,7 +31,7 @@ record ClusterUnderTest(
             ServerProgram started = withQuota(scenario, program);
             LocalCluster cluster =
                     scenario.kind().isProduction()
-                            ? LocalCluster.startBehindProxies(started, members, directory)
+                            ? LocalCluster.startBehindProxies(started, members, directory, true)
                             : LocalCluster.start(started, members, directory);
             int perMember = (MIN_CONNECTIONS + members - 1) / members;
             Connections connections = Connections.open(cluster.target(), perMember * members);

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Workload under the conditions of production: a round trip between the members, which are called
-/// in turn, and values like the objects of Kubernetes.
+/// Workload under the conditions of production: TLS, a round trip between the members, which are
+/// called in turn, and values that are edited as the objects of Kubernetes are.
 ///
 /// Each size of values has keys of its own, which [#prepare] creates, so that every write is an
 /// update and every previous value has the size of the scenario.

@@ -25,6 +25,7 @@ public final class KeyGenerator {
             "\"},{\"resourceVersion\":\"".getBytes(StandardCharsets.UTF_8);
 
     private static final int RANDOM_RUN_BYTES = 18;
+    private static final int MAX_EDITED_BYTES = 100;
 
     private final boolean inTurn;
     private final byte[] prefixBytes;
@@ -98,6 +99,18 @@ public final class KeyGenerator {
             rest /= 10;
         }
         return UnsafeByteOperations.unsafeWrap(key);
+    }
+
+    /// The key's own value with two short parts replaced, as by an update of a pod's status.
+    public ByteString editedValue(long sequence) {
+        ByteString own = value(number(sequence));
+        ByteString other = value(sequence);
+        int edited = Math.min(MAX_EDITED_BYTES, valueBytes / 10);
+        int first = valueBytes / 4;
+        return own.substring(0, first)
+                .concat(other.substring(0, edited))
+                .concat(own.substring(first + edited, valueBytes - edited))
+                .concat(other.substring(valueBytes - edited));
     }
 
     /// The value for request number `sequence`.

@@ -12,6 +12,7 @@ public final class PeerCounters {
     private static final double FIRST_ROUND_TRIP_SECONDS = 0.0001;
     private static final int ROUND_TRIP_BUCKETS = 16;
 
+    private final LongAdder sentMessages = new LongAdder();
     private final LongAdder sentBytes = new LongAdder();
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder sentFailures = new LongAdder();
@@ -65,6 +66,7 @@ public final class PeerCounters {
     }
 
     public void sent(long bytes) {
+        sentMessages.increment();
         sentBytes.add(bytes);
     }
 
@@ -95,6 +97,10 @@ public final class PeerCounters {
             active = false;
             disconnections.increment();
         }
+    }
+
+    public long sentMessages() {
+        return sentMessages.sum();
     }
 
     public long sentBytes() {

@@ -19,12 +19,12 @@ public final class WatchedUpdates implements AutoCloseable {
         this.window = window;
     }
 
-    /// Update transactions whose values begin with the time at which they were due.
+    /// Transactions that edit values, which begin with the time at which they were due.
     public static Load updates(Connections connections, KeyGenerator keys) {
         return TxnLoad.of(
                 connections,
                 keys,
-                (sequence, dueAt) -> ValueTimestamp.value(dueAt, keys.value(sequence)));
+                (sequence, dueAt) -> ValueTimestamp.value(dueAt, keys.editedValue(sequence)));
     }
 
     /// Creates the watchers. The phases begin when this returns.

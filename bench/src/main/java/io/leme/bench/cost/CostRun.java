@@ -1,0 +1,169 @@
+package io.leme.bench.cost;
+
+import io.grpc.Channel;
+import io.leme.bench.cluster.ClusterLeader;
+import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.load.Connections;
+import io.leme.bench.load.KeyGenerator;
+import io.leme.store.tls.RestrictedTrustManager;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+
+/// Sends lone puts to three members with TLS, and counts what each one costs them together.
+public final class CostRun {
+    private static final int MEMBERS = 3;
+    private static final int KEYS = 100;
+    private static final int MAX_TRACED_PUTS = 50;
+
+    /// Lets all members finish one put before the next.
+    private static final Duration PAUSE = Duration.ofMillis(4);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final LocalCluster cluster;
+    private final HttpClient http;
+    private final Path directory;
+    private final int puts;
+    private long sequence;
+
+    private CostRun(LocalCluster cluster, HttpClient http, Path directory, int puts) {
+        this.cluster = cluster;
+        this.http = http;
+        this.directory = directory;
+        this.puts = puts;
+    }
+
+    /// The figures of one kind of put, by their labels.
+    public record Column(String heading, SequencedMap<String, Double> figures) {}
+
+    /// @param puts for each column, after half as many that are not counted
+    public static List<Column> measure(List<Integer> valueSizes, int puts, List<String> javaOptions, Path directory, Consumer<String> progress)
+            throws IOException, InterruptedException, GeneralSecurityException {
+        List<String> options = new ArrayList<>(javaOptions);
+        options.add(CollectorLog.javaOption(directory));
+        List<Column> columns = new ArrayList<>();
+        try (var cluster = LocalCluster.start(ServerProgram.leme(options), MEMBERS, directory, true);
+                var connections = Connections.open(cluster.target(), MEMBERS);
+                var leadership = ClusterLeader.of(cluster);
+                var http = httpClient(cluster.target().tls().orElseThrow().trustedCa())) {
+            var run = new CostRun(cluster, http, directory, puts);
+            for (int bytes : valueSizes) {
+                var keys = KeyGenerator.ofObjects("/cost/" + bytes + "/", KEYS, bytes);
+                for (int offset : List.of(0, 1)) {
+                    String heading = bytes + " B, " + (offset == 0 ? "leader" : "follower");
+                    progress.accept("measuring " + heading);
+                    Channel member = connections.get((long) leadership.awaitLeader() + offset);
+                    columns.add(new Column(heading, run.count(() -> run.put(member, keys))));
+                }
+            }
+        }
+        return columns;
+    }
+
+    private static HttpClient httpClient(Path authority) throws IOException, GeneralSecurityException {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, new TrustManager[] {RestrictedTrustManager.ofServers(Optional.of(authority))}, null);
+        return HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    private long put(Channel member, KeyGenerator keys) {
+        sequence++;
+        PutRequest request = PutRequest.newBuilder().setKey(keys.key(sequence)).setValue(keys.editedValue(sequence)).build();
+        long start = System.nanoTime();
+        var _ = KVGrpc.newBlockingStub(member).withDeadlineAfter(TIMEOUT).put(request);
+        return System.nanoTime() - start;
+    }
+
+    private static void repeat(int times, Runnable put) {
+        for (int i = 0; i < times; i++) {
+            put.run();
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    private SequencedMap<String, Double> count(LongSupplier put) throws IOException, InterruptedException {
+        // A first scrape has code compiled, which is not to count.
+        var _ = scrape();
+        repeat(puts / 2, put::getAsLong);
+        var threads = new MemberThreads(cluster.processIds());
+        var slow = new SlowPuts(threads::runNanos, segmentsVersion());
+        var before = ClusterCounters.read(cluster, threads, scrape(), directory);
+        repeat(puts, () -> slow.record(put));
+        var after = ClusterCounters.read(cluster, threads, scrape(), directory);
+
+        // Apart from the rest, because tracing stops a thread at each call.
+        int traced = Math.min(puts, MAX_TRACED_PUTS);
+        double calls = SystemCalls.during(() -> repeat(traced, put::getAsLong), cluster.processIds(), directory.resolve("strace.log"));
+
+        SequencedMap<String, Double> figures = figures(before, after);
+        figures.putFirst("system calls", calls / traced);
+        figures.put("p50, ms", slow.millis(50));
+        figures.put("p99, ms", slow.millis(99));
+        for (Cause cause : Cause.values()) {
+            figures.put("slowest 1 %: " + cause.label(), (double) slow.slowest(cause));
+        }
+        return figures;
+    }
+
+    private SequencedMap<String, Double> figures(ClusterCounters before, ClusterCounters after) {
+        CollectorLog collections = after.collectionsSince(before);
+        double seconds = after.processorSeconds() - before.processorSeconds();
+        SequencedMap<String, Double> figures = new LinkedHashMap<>();
+        figures.put("wake-ups", (double) after.wakeUps() - before.wakeUps());
+        figures.put("preemptions", (double) after.preemptions() - before.preemptions());
+        figures.put("peer messages", after.growth("leme_store_peer_sent_messages_total", before).sum());
+        figures.put("syncs", after.growth("etcd_disk_wal_fsync_duration_seconds_count", before).sum());
+        var allocated = after.growth("leme_store_heap_allocated_bytes_total", before).summaryStatistics();
+        figures.put("allocated, KB", allocated.getSum() / 1e3);
+        figures.put("  most on a member, KB", allocated.getMax() / 1e3);
+        figures.put("promoted, KB", collections.promotedBytes() / 1e3);
+        figures.put("to the device, KB", (after.deviceBytes() - before.deviceBytes()) / 1e3);
+        figures.put("processor, us", seconds * 1e6);
+        figures.replaceAll((_, total) -> total / puts);
+        figures.put("  compilers, %", (after.compilerNanos() - before.compilerNanos()) / 1e7 / seconds);
+        figures.put("longest young pause, ms", collections.pauseMillis().stream().reduce(0.0, Math::max));
+        return figures;
+    }
+
+    /// The sum of the times at which the directories of the segments were last changed.
+    private LongSupplier segmentsVersion() throws IOException {
+        List<File> folders = new ArrayList<>();
+        for (int member = 0; member < MEMBERS; member++) {
+            try (Stream<Path> groups = Files.list(cluster.dataDirectory(member).resolve("raft"))) {
+                groups.forEach(group -> folders.add(group.resolve("current").toFile()));
+            }
+        }
+        return () -> folders.stream().mapToLong(File::lastModified).sum();
+    }
+
+    private List<String> scrape() throws IOException, InterruptedException {
+        List<String> pages = new ArrayList<>();
+        for (URI member : cluster.target().endpoints()) {
+            var request = HttpRequest.newBuilder(member.resolve("/metrics")).timeout(TIMEOUT).build();
+            pages.add(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        }
+        return pages;
+    }
+}
