@@ -82,22 +82,28 @@ public final class ClockRuns {
     }
 
     /// Whether time has passed without entries before a run. A clock that jumps forward while no
-    /// member runs looks the same, and is revealed by the jump back that belongs to it.
+    /// member runs looks the same, and is revealed by the jump back that belongs to it: one to or
+    /// from a time of the pause, or one that is short enough to fit into it.
     ///
     /// @param place of the run, at least 1
     public static boolean isAfterPause(List<ClockRun> runs, int place) {
         ClockRun before = runs.get(place - 1);
         ClockRun after = runs.get(place);
+        long pauseMillis = after.fromMillis() - before.toMillis();
         for (int i = 1; i < runs.size(); i++) {
-            long rightMillis = i > place ? runs.get(i).fromMillis() : runs.get(i - 1).toMillis();
-            if (runs.get(i).goesBackFrom(runs.get(i - 1))
-                    && rightMillis >= before.toMillis() - ClockRun.TOLERANCE_MILLIS
-                    && rightMillis <= after.fromMillis() + ClockRun.TOLERANCE_MILLIS) {
+            ClockRun from = runs.get(i - 1);
+            ClockRun to = runs.get(i);
+            long rightMillis = i > place ? to.fromMillis() : from.toMillis();
+            boolean meetsPause =
+                    rightMillis >= before.toMillis() - ClockRun.TOLERANCE_MILLIS
+                            && rightMillis <= after.fromMillis() + ClockRun.TOLERANCE_MILLIS;
+            if (to.goesBackFrom(from)
+                    && (meetsPause || from.toMillis() - to.fromMillis() <= pauseMillis)) {
                 return false;
             }
         }
         return !after.afterJump()
-                && after.fromMillis() - before.toMillis() <= MAX_PAUSE_MILLIS
+                && pauseMillis <= MAX_PAUSE_MILLIS
                 && before.lastIndex() == after.firstIndex();
     }
 }
