@@ -51,9 +51,8 @@ public final class RatisProperties {
                     Map.entry(Log.APPEND_ENTRIES_COMPOSE_ENABLED_KEY, "false"),
                     Map.entry(Log.READ_LOCK_ENABLED_KEY, "false"),
                     Map.entry(Log.CORRUPTION_POLICY_KEY, "EXCEPTION"),
-                    // With more, the kernel caches the file in pages so large that each write takes
-                    // up to twice the processor time.
-                    Map.entry(Log.PREALLOCATED_SIZE_KEY, "512KB"),
+                    // SegmentChannel allocates ahead.
+                    Map.entry(Log.PREALLOCATED_SIZE_KEY, "1"),
                     // Entries that stay on the heap: enough for followers that keep up.
                     Map.entry(Log.SEGMENT_CACHE_NUM_MAX_KEY, "1"),
                     Map.entry(

@@ -3,12 +3,14 @@ package org.apache.ratis.server.impl;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.SegmentChannel;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 
 /// Runs after every flush of the log, on the thread that writes the log.
 ///
 /// Ratis 3.3.0 wakes another thread after each flush to move the commit index, while all callers
-/// wait. Here the index is moved at once. The same place keeps two more patches up to date:
-/// [StaleFlushIndex] and [IntrinsicCrc32C].
+/// wait. Here the index is moved at once. The same place keeps three more patches up to date:
+/// [StaleFlushIndex], [IntrinsicCrc32C] and [SegmentChannel].
 public final class FlushListener implements Runnable {
     private final RaftServerImpl server;
     private final RaftLog log;
@@ -36,7 +38,10 @@ public final class FlushListener implements Runnable {
     @Override
     public void run() {
         acknowledged.lowerTo(log.getFlushIndex());
-        checksum.useIn(RatisInternals.WORKER_SEGMENT.getNullable(worker));
+        if (RatisInternals.WORKER_SEGMENT.getNullable(worker) instanceof SegmentedRaftLogOutputStream open) {
+            checksum.useIn(open);
+            SegmentChannel.useIn(open);
+        }
         if (!commit.getAsBoolean()) {
             server.submitUpdateCommitEvent();
         }

@@ -24,10 +24,8 @@ final class IntrinsicCrc32C extends PureJavaCrc32C {
     }
 
     /// Replaces the checksum of the open segment, unless that has been done.
-    ///
-    /// @param open null between two segments
-    void useIn(@Nullable Object open) {
-        if (open != null && !open.equals(segment)) {
+    void useIn(Object open) {
+        if ( !open.equals(segment)) {
             RatisInternals.SEGMENT_CHECKSUM.set(open, this);
             segment = open;
         }

@@ -5,6 +5,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -118,7 +119,9 @@ public final class RatisInternals {
             field(WORKER_SEGMENT.type(), "checksum", PureJavaCrc32C.class);
 
     /// The file of a segment, with a buffer.
-    static final PrivateField SEGMENT_FILE = field(WORKER_SEGMENT.type(), "out");
+    public static final PrivateField SEGMENT_FILE = field(WORKER_SEGMENT.type(), "out");
+
+    public static final PrivateField FILE_CHANNEL = field(SEGMENT_FILE.type(), "fileChannel", FileChannel.class);
 
     /// Whether all that was written to the file has been synced.
     static final PrivateField FILE_SYNCED = field(SEGMENT_FILE.type(), "forced", boolean.class);
@@ -137,7 +140,7 @@ public final class RatisInternals {
     static final PrivateField QUEUE_BYTES = field(DataQueue.class, "byteLimit", long.class);
     static final PrivateField WORKER_BUFFER =
             field(LOG_WORKER.type(), "writeBuffer", ByteBuffer.class);
-    static final PrivateField FILE_BUFFER =
+    public static final PrivateField FILE_BUFFER =
             field(SEGMENT_FILE.type(), "writeBuffer", ByteBuffer.class);
 
     private RatisInternals() {}
@@ -227,13 +230,13 @@ public final class RatisInternals {
     /// A private field of Ratis, looked up once.
     ///
     /// @param field null when it is missing, which [#check] has reported by then
-    record PrivateField(@Nullable Field field) {
+    public record PrivateField(@Nullable Field field) {
         /// The declared type, whose own fields may be private too.
         private Class<?> type() {
             return field == null ? void.class : field.getType();
         }
 
-        Object get(Object owner) {
+        public Object get(Object owner) {
             return Objects.requireNonNull(getNullable(owner));
         }
 
@@ -254,7 +257,7 @@ public final class RatisInternals {
         }
 
         /// Also replaces the value of a final field.
-        void set(Object owner, Object value) {
+        public void set(Object owner, Object value) {
             try {
                 known().set(owner, value);
             } catch (IllegalAccessException e) {

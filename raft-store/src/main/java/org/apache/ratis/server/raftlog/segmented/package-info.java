@@ -1,4 +1,4 @@
-/// The part of a patch of Ratis 3.3.0 that needs the package-private tasks of its log.
+/// The patches of Ratis 3.3.0 that need the package-private classes of its log.
 ///
-/// Installed by `org.apache.ratis.server.impl`, which has the other patches.
+/// `org.apache.ratis.server.impl` has the other patches.
 package org.apache.ratis.server.raftlog.segmented;
