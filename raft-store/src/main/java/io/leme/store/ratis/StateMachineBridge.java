@@ -9,6 +9,7 @@ import io.leme.store.ratis.checkpoint.CheckpointInstallation;
 import io.leme.store.ratis.checkpoint.CheckpointSender;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.LogRetention;
+import io.leme.store.ratis.log.SingleEntries;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -25,9 +26,9 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.impl.CacheEviction;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.EntryCache;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -54,8 +55,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     /// almost a minute of it.
     private static final long MAX_KEPT_BYTES = 1L << 30;
 
-    /// A member without peers has the log's cache checked after so many bytes of entries.
-    private static final long EVICT_EVERY_BYTES = 512 << 10;
+    
 
     private final ReplicatedState state;
     private final Supervisor supervisor;
@@ -80,7 +80,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     /// The position of the last checkpoint that has replaced the state in this process.
     private volatile long replacedIndex = -1;
 
-    private long bytesSinceEviction;
+    private volatile @Nullable EntryCache cache;
 
     private volatile @Nullable SnapshotInfo durable;
     private volatile RaftServer.@Nullable Division division;
@@ -112,6 +112,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     /// Called once, before the server starts.
     void connect(RaftServer.Division ofThisMember, CheckpointFetch checkpoints) {
         division = ofThisMember;
+        cache = new EntryCache(ofThisMember, SingleEntries::read);
         installation =
                 new CheckpointInstallation(state, ofThisMember, checkpoints, slow, flusher::flush);
     }
@@ -196,20 +197,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
         retention.add(position.index(), bytes);
         copies.applied(bytes);
         flusher.applied(bytes);
-        evictEarly(bytes);
-    }
-
-    /// Entries that stay on the heap are copied by each collection, until they fill the old
-    /// generation.
-    private void evictEarly(int appliedBytes) {
-        bytesSinceEviction += appliedBytes;
-        RaftServer.Division server = division;
-        if (bytesSinceEviction >= EVICT_EVERY_BYTES && server != null) {
-            bytesSinceEviction = 0;
-            if (server.getRaftConf().getAllPeers().size() == 1) {
-                CacheEviction.request(server);
-            }
-        }
+        Objects.requireNonNull(cache).applied(position.index(), bytes);
     }
 
     /// Called after a flush, on the apply thread.

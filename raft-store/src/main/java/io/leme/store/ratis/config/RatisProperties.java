@@ -31,8 +31,8 @@ public final class RatisProperties {
                     Map.entry(RaftServerConfigKeys.STAGING_TIMEOUT_KEY, "60s"),
                     // A member on a full disk must start, because only it can free space.
                     Map.entry(RaftServerConfigKeys.STORAGE_FREE_SPACE_MIN_KEY, "0"),
-                    // This cache holds one entry for each log entry and has no bound in size.
-                    Map.entry(RetryCache.EXPIRY_TIME_KEY, "5s"),
+                    // No call is ever repeated, and this cache has an entry for each of the log.
+                    Map.entry(RetryCache.EXPIRY_TIME_KEY, "0s"),
                     Map.entry(RetryCache.STATISTICS_EXPIRY_TIME_KEY, "1s"),
                     Map.entry(Write.ELEMENT_LIMIT_KEY, "512"),
                     Map.entry(
@@ -53,7 +53,7 @@ public final class RatisProperties {
                     Map.entry(Log.CORRUPTION_POLICY_KEY, "EXCEPTION"),
                     // SegmentChannel allocates ahead.
                     Map.entry(Log.PREALLOCATED_SIZE_KEY, "1"),
-                    // Entries that stay on the heap: enough for followers that keep up.
+                    // Bounds the entries on the heap that EntryCache cannot drop yet.
                     Map.entry(Log.SEGMENT_CACHE_NUM_MAX_KEY, "1"),
                     Map.entry(
                             Log.SEGMENT_CACHE_SIZE_MAX_KEY,

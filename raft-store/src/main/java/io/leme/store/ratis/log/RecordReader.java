@@ -16,6 +16,7 @@ final class RecordReader {
 
     private final FileChannel file;
     private long offset;
+    private int aheadBytes = READ_BYTES;
 
     /// From its position to its limit, it has the bytes of the file that follow `offset`.
     private ByteBuffer buffer;
@@ -27,6 +28,13 @@ final class RecordReader {
         this.file = file;
         this.offset = offset;
         this.buffer = buffer.limit(buffer.position());
+    }
+
+    /// A reader that reads no further than the record that it is asked for.
+    static RecordReader ofOne(FileChannel file, long offset) {
+        var reader = new RecordReader(file, offset, ByteBuffer.allocate(0));
+        reader.aheadBytes = 0;
+        return reader;
     }
 
     /// Where the next record begins in the file.
@@ -57,7 +65,7 @@ final class RecordReader {
 
     private void require(int bytes) throws IOException {
         if (buffer.capacity() - buffer.position() < bytes) {
-            buffer = ByteBuffer.allocate(bytes + READ_BYTES).put(buffer).flip();
+            buffer = ByteBuffer.allocate(bytes + aheadBytes).put(buffer).flip();
         }
         while (buffer.remaining() < bytes) {
             int end = buffer.limit();

@@ -33,7 +33,7 @@ record Segment(Path file, long first, OptionalLong last) {
         return file.resolveSibling("log_" + first + "-" + index);
     }
 
-    private static Stream<Segment> of(Path file) {
+    static Stream<Segment> of(Path file) {
         Matcher name = NAME.matcher(file.getFileName().toString());
         if (!name.matches()) {
             return Stream.empty();

@@ -17,6 +17,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.EntryCache;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class InlineLogAppender extends LogAppenderBase {
     /// Entries that a follower may be behind and still be served by any thread: these are in
     /// memory.
-    private static final long MAX_ENTRIES_BEHIND = 64;
+    private static final long MAX_ENTRIES_BEHIND = EntryCache.MAX_KEPT_ENTRIES;
 
     /// Messages that a thread other than the appender's own sends in one go.
     private static final int MAX_MESSAGES = 4;

@@ -3,7 +3,7 @@ package org.apache.ratis.server.impl;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitToRun;
 
-/// Wakes and stops the thread that evicts old entries from the log's cache.
+/// Stops the thread that evicts old entries from the log's cache.
 ///
 /// Ratis 3.3.0 waits for the end of that thread while it holds the log's lock. The thread wants the
 /// same lock when it has just been woken, as by the first entry of a new term: a deadlock, in which
@@ -13,18 +13,10 @@ import org.apache.ratis.util.AwaitToRun;
 public final class CacheEviction {
     private CacheEviction() {}
 
-    /// Lets the thread drop a closed segment whose entries are applied. Ratis would keep it until
-    /// the next one is full, which serves only followers.
-    public static void request(RaftServer.Division division) {
-        thread(division).signal();
-    }
+    
 
     /// Called once, before the server is closed.
     public static void stop(RaftServer.Division division) {
-        thread(division).close();
-    }
-
-    private static AwaitToRun thread(RaftServer.Division division) {
-        return (AwaitToRun) RatisInternals.CACHE_EVICTION.get(division.getRaftLog());
+        ((AwaitToRun) RatisInternals.CACHE_EVICTION.get(division.getRaftLog())).close();
     }
 }

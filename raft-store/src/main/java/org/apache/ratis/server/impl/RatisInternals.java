@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.raftlog.RaftLogBase;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentStartEnd;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.storage.RaftStorageImpl;
@@ -77,6 +78,8 @@ public final class RatisInternals {
 
     static final PrivateField CACHE_EVICTION =
             field(SegmentedRaftLog.class, "cacheEviction", AwaitToRun.class);
+
+    public static final PrivateField ENTRY_LOADER = field(LogSegment.class, "cacheLoader");
 
     /// The holder of the file with the term and the vote, and its reference to that file.
     static final PrivateField METADATA = field(RaftStorageImpl.class, "metaFile");
