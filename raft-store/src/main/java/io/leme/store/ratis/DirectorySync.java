@@ -2,6 +2,7 @@ package io.leme.store.ratis;
 
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.log.Directories;
+import io.leme.store.ratis.log.PurgedFiles;
 import io.leme.store.ratis.log.TruncationMarker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,9 +63,23 @@ final class DirectorySync {
         sync("saving the members");
     }
 
-    /// Called when a segment was created, closed or purged, before the next entry is written.
+    /// Called when a segment was created or closed, before the next entry is written.
     void segmentsChanged() {
         sync("changing the segments of the log");
+    }
+
+    /// Called before segments are purged.
+    ///
+    /// @return has to run afterwards, before the next entry is written
+    Runnable purging() {
+        Runnable free = PurgedFiles.hold(segments);
+        return () -> {
+            try {
+                segmentsChanged();
+            } finally {
+                free.run();
+            }
+        };
     }
 
     /// Called when the removal of the entries from `index` on is queued.

@@ -159,7 +159,8 @@ public final class RatisMetrics extends MetricRegistries {
         private Timekeeper timerOfMember(String name) {
             return switch (name) {
                 case SYNC -> Objects.requireNonNullElse(syncs.get(info.getPrefix()), NO_TIMER);
-                case START_SEGMENT, FINISH_SEGMENT, PURGE ->
+                case PURGE -> () -> atEnd(directory().purging());
+case START_SEGMENT, FINISH_SEGMENT ->
                         () -> atEnd(directory()::segmentsChanged);
                 case TRUNCATE ->
                         () -> {
