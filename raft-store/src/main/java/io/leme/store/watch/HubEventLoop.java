@@ -6,9 +6,12 @@ import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// the limit is reached, further revisions are dropped, and the hub is told once to resynchronize
 /// from the store's history. Tasks are bounded by the client streams, each of which has only a few
 /// pending requests.
+///
+/// While the loop is idle, the caller of [#deliverHere] takes its place for one round, because
+/// waking a thread costs more than a small round. "The hub's thread" is whichever has the turn.
 public final class HubEventLoop implements AutoCloseable {
     private static final long MOST_QUEUED_BYTES = StoreBudget.ofHeap().watchHubBytes();
     private static final int MOST_REVISIONS_PER_ROUND = 4096;
@@ -27,7 +33,14 @@ public final class HubEventLoop implements AutoCloseable {
     /// Messages are flushed after this many tasks at the latest.
     private static final int MOST_TASKS_PER_FLUSH = 64;
 
-    private final LinkedBlockingQueue<Entry> queue = new LinkedBlockingQueue<>();
+    private static final int SMALL_ROUND_REVISIONS = 16;
+    private static final int SMALL_ROUND_BYTES = 256 << 10;
+
+    /// Entries are removed only under `turn`.
+    private final Queue<Entry> queue = new ConcurrentLinkedQueue<>();
+
+    private final ReentrantLock turn = new ReentrantLock();
+    private final Semaphore arrivals = new Semaphore(0);
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean overflowed = new AtomicBoolean();
     private final Consumer<List<RevisionEvents>> deliver;
@@ -70,14 +83,38 @@ public final class HubEventLoop implements AutoCloseable {
     }
 
     void run(Runnable task) {
-        queue.add(new Entry.Task(task));
+        add(new Entry.Task(task));
+    }
+
+    private void add(Entry entry) {
+        queue.add(entry);
+        arrivals.release();
+    }
+
+    /// Delivers on this thread, if the revisions are few and nothing has to come before them.
+    ///
+    /// @return whether it has
+    boolean deliverHere(List<RevisionEvents> revisions) {
+        if (revisions.size() > SMALL_ROUND_REVISIONS || bytes(revisions) > SMALL_ROUND_BYTES || !turn.tryLock()) {
+            return false;
+        }
+        try {
+            if (closed || !queue.isEmpty()) {
+                return false;
+            }
+            deliver.accept(revisions);
+            flush.run();
+            return true;
+        } finally {
+            turn.unlock();
+        }
     }
 
     void changed(List<RevisionEvents> revisions) {
         long bytes = bytes(revisions);
         long waiting = queuedBytes.addAndGet(bytes);
         if (waiting <= MOST_QUEUED_BYTES || waiting == bytes) {
-            queue.add(new Entry.Changed(revisions, bytes));
+            add(new Entry.Changed(revisions, bytes));
             return;
         }
 
@@ -101,7 +138,14 @@ public final class HubEventLoop implements AutoCloseable {
     private void work() {
         try {
             while (!closed) {
-                perform(queue.take());
+                arrivals.acquire();
+                var _ = arrivals.drainPermits();
+                turn.lock();
+                try {
+                    performQueued();
+                } finally {
+                    turn.unlock();
+                }
             }
         } catch (InterruptedException end) {
             Thread.currentThread().interrupt();
@@ -112,8 +156,8 @@ public final class HubEventLoop implements AutoCloseable {
         }
     }
 
-    private void perform(Entry first) {
-        @Nullable Entry entry = first;
+    private void performQueued() {
+        @Nullable Entry entry = queue.poll();
         List<RevisionEvents> round = new ArrayList<>();
         int tasks = 0;
         while (entry != null) {

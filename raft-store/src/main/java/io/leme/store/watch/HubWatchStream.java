@@ -17,6 +17,7 @@ public final class HubWatchStream {
 
     final WatcherTable watchers = new WatcherTable();
     final WatchSendQueue sendQueue;
+    final boolean isQuick;
     private final WatchHub hub;
 
     /// The number of unsynced watchers for each selection.
@@ -30,6 +31,7 @@ public final class HubWatchStream {
 
     HubWatchStream(WatchHub hub, WatchSink sink, QueuedEvents queued) {
         this.hub = hub;
+        this.isQuick = sink.isQuick();
         this.sendQueue = new WatchSendQueue(sink, queued, hub::unflushed, this::updateBacklog);
     }
 

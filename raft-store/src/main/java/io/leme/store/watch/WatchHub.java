@@ -22,17 +22,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Registers watchers and sends them the events of each applied revision. Watchers that start in
 /// the past, or whose clients read slowly, get their events from storage ([HistoryDelivery]).
 ///
 /// Threads: everything runs on the hub's event loop, except that history is read on `history`.
-/// [#changed], [#replaced] and the methods of [HubWatchStream] only queue a task.
+/// [#replaced] and the methods of [HubWatchStream] only queue a task.
 public final class WatchHub implements AutoCloseable {
     private static final String DUPLICATE_ID =
             "mvcc: duplicate watch ID provided on the WatchStream";
     private static final String EMPTY_RANGE = "mvcc: watcher range is empty";
+
+    /// Bounds the delay of a write if a round turns out to be larger than the one before.
+    private static final int FEW_WATCHERS = 500;
+
+    private static final int FEW_RECEIVERS = 8;
 
     private final ReadViewSource views;
     private final EventEncoder encoder;
@@ -44,6 +50,12 @@ public final class WatchHub implements AutoCloseable {
     private final WatchCounters counters = new WatchCounters();
     private final WatcherMemory memory = new WatcherMemory(StoreBudget.ofHeap().watcherBytes());
     private final QueuedEvents queued = new QueuedEvents(StoreBudget.ofHeap().watchQueueBytes());
+
+    /// The open streams whose sinks are not [WatchSink#isQuick].
+    private final AtomicInteger slowStreams = new AtomicInteger();
+
+    /// The number of watchers that got events in the last round.
+    private volatile int receivers;
 
     /// The last revision that all synced watchers have received.
     private long delivered;
@@ -82,6 +94,7 @@ public final class WatchHub implements AutoCloseable {
 
     public HubWatchStream open(WatchSink sink) {
         counters.streams.incrementAndGet();
+        slowStreams.addAndGet(sink.isQuick() ? 0 : 1);
         return new HubWatchStream(this, sink, queued);
     }
 
@@ -92,7 +105,9 @@ public final class WatchHub implements AutoCloseable {
     /// so that at least one of the two sees the other.
     public void changed(List<RevisionEvents> revisions) {
         changed = revisions.getLast().revision();
-        if (counters.watchers.get() > 0) {
+        int watchers = counters.watchers.get();
+        boolean isSmall = watchers <= FEW_WATCHERS && receivers <= FEW_RECEIVERS && slowStreams.get() == 0;
+        if (watchers > 0 && !(isSmall && eventLoop.deliverHere(revisions))) {
             eventLoop.changed(revisions);
         }
     }
@@ -211,6 +226,7 @@ public final class WatchHub implements AutoCloseable {
         stream.watchers.forEach(memory::remove);
         stream.watchers.clear();
         counters.streams.decrementAndGet();
+        slowStreams.addAndGet(stream.isQuick ? 0 : -1);
     }
 
     /// Answers a progress request, if all watchers of the stream are up to date.
@@ -284,10 +300,9 @@ public final class WatchHub implements AutoCloseable {
                 delivered = revision.revision();
             }
         }
-        for (WatcherGroup group : touched) {
-            send(group);
-            group.endRound();
-        }
+        int sent = 0;
+for (WatcherGroup group : touched) { sent += send(group); group.endRound(); }
+receivers = sent;
     }
 
     private void match(RevisionEvents revision, List<WatcherGroup> touched) {
@@ -304,11 +319,14 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    private void send(WatcherGroup group) {
+    /// Returns the number of its watchers.
+    private int send(WatcherGroup group) {
+int watchers = 0;
         long first = group.firstRevision();
         List<RevisionBatcher.Piece> shared = group.piecesFrom(first, encoder);
         List<HubWatcher> full = new ArrayList<>();
         for (HubWatcher watcher = group.first; watcher != null; watcher = watcher.after) {
+watchers++;
             List<RevisionBatcher.Piece> pieces =
                     watcher.next <= first ? shared : group.piecesFrom(watcher.next, encoder);
             if (!send(watcher, pieces)) {
@@ -319,6 +337,7 @@ public final class WatchHub implements AutoCloseable {
             synced.remove(watcher);
             unsync(watcher, watcher.next);
         }
+return watchers;
     }
 
     /// Returns false when the queue of the client is full; `next` is then the first revision that

@@ -12,6 +12,12 @@ public interface WatchSink {
     /// Sends buffered messages.
     void flush();
 
+    /// Whether [#send] and [#flush] only pass messages to another thread, and run no code of the
+    /// client. The answer never changes.
+    default boolean isQuick() {
+        return false;
+    }
+
     /// Allows the client one more request.
     void requestMore();
 }

@@ -123,6 +123,11 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     }
 
     @Override
+    public boolean isQuick() {
+        return writer instanceof Http2WatchWriter;
+    }
+
+    @Override
     public void requestMore() {
         call.request(1);
     }
