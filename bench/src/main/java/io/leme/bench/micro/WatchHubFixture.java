@@ -118,7 +118,7 @@ final class WatchHubFixture implements AutoCloseable {
             switch (message) {
                 case WatchMessage.Created one -> created.setRelease(created.getPlain() + 1);
                 case WatchMessage.Events some ->
-                        events.setRelease(events.getPlain() + some.batch().encoded().size());
+                        events.setRelease(events.getPlain() + some.batch().fields().size());
                 case WatchMessage.Refused other -> throw unexpected(other);
                 case WatchMessage.Canceled other -> throw unexpected(other);
                 case WatchMessage.Compacted other -> throw unexpected(other);

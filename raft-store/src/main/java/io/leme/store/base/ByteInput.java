@@ -7,6 +7,11 @@ import java.nio.ByteBuffer;
 ///
 /// All methods throw [MalformedBytesException] when the input does not contain the requested value.
 public final class ByteInput {
+    private static final int MIN_SLICE_BYTES = 4096;
+
+    /// A slice keeps at most this many times its own size on the heap.
+    private static final long MAX_SLICE_WASTE = 2;
+
     private final ByteBuffer buffer;
 
     /// Reads `buffer` from its position to its limit and moves the position.
@@ -68,6 +73,18 @@ public final class ByteInput {
 
     public Bytes sized() {
         return raw(count());
+    }
+
+    /// As [#sized], but shares the array of a writable buffer if they are most of it. That array
+    /// must not change afterwards.
+    public Bytes sizedSlice() {
+        int length = count();
+        if (length < MIN_SLICE_BYTES || !buffer.hasArray() || buffer.array().length > MAX_SLICE_WASTE * length) {
+            return raw(length);
+        }
+        Bytes slice = Bytes.slice(buffer.array(), buffer.arrayOffset() + buffer.position(), length);
+        skip(length);
+        return slice;
     }
 
     /// All that is left.

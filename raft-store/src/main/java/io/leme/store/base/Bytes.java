@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Objects;
 
 /// An immutable byte string, ordered by unsigned bytes as etcd orders keys.
 ///
@@ -23,10 +24,18 @@ public final class Bytes implements Comparable<Bytes> {
     private static final long HASH_SECRET = new SecureRandom().nextLong();
 
     private final byte[] array;
+    private final int offset;
+    private final int length;
     private int hash;
 
     private Bytes(byte[] array) {
-        this.array = array;
+        this(array, 0, array.length);
+}
+
+private Bytes(byte[] array, int offset, int length) {
+this.array = array;
+this.offset = offset;
+this.length = length;
     }
 
     /// A copy of `array`.
@@ -37,6 +46,11 @@ public final class Bytes implements Comparable<Bytes> {
     /// Wraps `array` without a copy. The caller must not modify it afterwards.
     public static Bytes wrap(byte[] array) {
         return array.length == 0 ? EMPTY : new Bytes(array);
+    }
+
+    /// As [#wrap], for a part of `array`. It keeps the whole array on the heap.
+    static Bytes slice(byte[] array, int offset, int length) {
+        return new Bytes(array, Objects.checkFromIndexSize(offset, length, array.length), length);
     }
 
     /// The remaining bytes of `buffer`, copied; the buffer's position moves to its limit.
@@ -51,58 +65,65 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     public int length() {
-        return array.length;
-    }
+        return length; }
 
     public boolean isEmpty() {
-        return array.length == 0;
-    }
+        return length == 0; }
 
     public byte at(int index) {
-        return array[index];
+        return array[offset + Objects.checkIndex(index, length)];
     }
 
     public byte[] toArray() {
-        return array.clone();
+        return Arrays.copyOfRange(array, offset, offset + length);
     }
 
-    /// The internal array, without a copy: only for APIs that read it at once.
+    /// The internal array, or a copy for a [#slice]: only for APIs that read it at once.
     public byte[] unsafeArray() {
-        return array;
+        return length == array.length ? array : toArray();
+    }
+
+    /// A view of the internal array, which must not be modified.
+    public ByteBuffer unsafeBuffer() {
+        return ByteBuffer.wrap(array, offset, length);
+    }
+
+    public void copyTo(byte[] target, int at) {
+        System.arraycopy(array, offset, target, at, length);
     }
 
     public ByteBuffer toBuffer() {
-        return ByteBuffer.wrap(array).asReadOnlyBuffer();
+        return ByteBuffer.wrap(unsafeArray()).asReadOnlyBuffer();
     }
 
     public void putTo(ByteBuffer target) {
-        target.put(array);
+        target.put(array, offset, length);
     }
 
     /// The next byte string in order, which is this one followed by a zero byte.
     public Bytes successor() {
-        return wrap(Arrays.copyOf(array, array.length + 1));
+        return wrap(Arrays.copyOf(unsafeArray(), length + 1));
     }
 
     public String toUtf8() {
-        return new String(array, StandardCharsets.UTF_8);
+        return new String(array, offset, length, StandardCharsets.UTF_8);
     }
 
     @Override
     public int compareTo(Bytes other) {
-        return Arrays.compareUnsigned(array, other.array);
+        return Arrays.compareUnsigned(unsafeArray(), other.unsafeArray());
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes that && Arrays.equals(array, that.array);
+        return other instanceof Bytes that && Arrays.equals(unsafeArray(), that.unsafeArray());
     }
 
     @Override
     public int hashCode() {
         int known = hash;
         if (known == 0) {
-            known = Arrays.hashCode(array);
+            known = Arrays.hashCode(unsafeArray());
             hash = known;
         }
         return known;
@@ -111,14 +132,14 @@ public final class Bytes implements Comparable<Bytes> {
     /// A 64-bit hash, all bits of which are suitable for hash tables. It is computed on each call,
     /// eight bytes at a time, and differs between processes.
     public long longHash() {
-        long bits = HASH_SECRET ^ array.length;
+        long bits = HASH_SECRET ^ length;
         int at = 0;
-        for (; at + Long.BYTES <= array.length; at += Long.BYTES) {
-            bits = mixed(bits ^ (long) LONG.get(array, at));
+        for (; at + Long.BYTES <= length; at += Long.BYTES) {
+            bits = mixed(bits ^ (long) LONG.get(array, offset + at));
         }
         long rest = 0;
-        for (; at < array.length; at++) {
-            rest = rest << Byte.SIZE | (array[at] & 0xff);
+        for (; at < length; at++) {
+            rest = rest << Byte.SIZE | (array[offset + at] & 0xff);
         }
         return mixed(bits ^ rest);
     }
@@ -131,9 +152,9 @@ public final class Bytes implements Comparable<Bytes> {
     /// Printable ASCII as text, everything else as hex. For logs and tests only.
     @Override
     public String toString() {
-        for (byte value : array) {
+        for (byte value : unsafeArray()) {
             if (value < 0x20 || value > 0x7e) {
-                return "0x" + HexFormat.of().formatHex(array);
+                return "0x" + HexFormat.of().formatHex(unsafeArray());
             }
         }
         return toUtf8();

@@ -18,6 +18,8 @@ public interface ReplicatedState {
     long origin();
 
     /// Applies an entry. An entry at or before [#applied] is skipped.
+    ///
+    /// @param entry if it gives access to its array, that may be kept and must never change
     void apply(LogPosition position, ByteBuffer entry);
 
     /// Called for an entry of the log itself (configuration, start of a term), which has no effect

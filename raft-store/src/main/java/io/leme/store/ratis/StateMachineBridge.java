@@ -168,9 +168,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
                 () ->
                         state.apply(
                                 position,
-                                entry.getStateMachineLogEntry()
-                                        .getLogData()
-                                        .asReadOnlyByteBuffer()));
+                                EntryBytes.of(entry.getStateMachineLogEntry().getLogData())));
         applied(position, entry.getSerializedSize());
         RaftServer.Division server = division;
         if (server != null && server.getInfo().isLeader()) {

@@ -7,13 +7,24 @@ import io.leme.store.mvcc.revision.Event;
 import io.leme.store.watch.event.EventEncoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 
 /// Encodes events as they are in a WatchResponse, each with its field tag, so that responses are
 /// concatenated from encoded events.
 public final class ProtobufEventEncoder implements EventEncoder {
     @Override
     public byte[] encode(Event event, boolean withPrevious) {
-        return field(message(event, withPrevious));
+        io.leme.wire.kv.Event message = message(event, withPrevious);
+        byte[] bytes = new byte[CodedOutputStream.computeMessageSize(EVENTS_FIELD_NUMBER, message)];
+        write(message, CodedOutputStream.newInstance(bytes));
+        return bytes;
+    }
+
+    /// Encodes an event with the previous value that it has.
+    ///
+    /// @param target has exactly its [#length] left
+    public static void encodeTo(ByteBuffer target, Event event) {
+        write(message(event, true), CodedOutputStream.newInstance(target));
     }
 
     @Override
@@ -38,15 +49,12 @@ public final class ProtobufEventEncoder implements EventEncoder {
         return message.build();
     }
 
-    private static byte[] field(io.leme.wire.kv.Event message) {
-        byte[] bytes = new byte[CodedOutputStream.computeMessageSize(EVENTS_FIELD_NUMBER, message)];
-        try {
-            CodedOutputStream output = CodedOutputStream.newInstance(bytes);
+    private static void write(io.leme.wire.kv.Event message, CodedOutputStream output) {
+try {
             output.writeMessage(EVENTS_FIELD_NUMBER, message);
             output.checkNoSpaceLeft();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("an array of the right size has room", impossible);
-        }
-        return bytes;
+            throw new UncheckedIOException("a buffer of the right size has room", impossible);
+}
     }
 }

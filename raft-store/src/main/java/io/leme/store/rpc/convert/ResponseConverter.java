@@ -24,7 +24,7 @@ public final class ResponseConverter {
 
     /// Shares the array, to which neither side writes.
     public static ByteString byteString(Bytes bytes) {
-        return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
+        return UnsafeByteOperations.unsafeWrap(bytes.unsafeBuffer());
     }
 
     public static io.leme.wire.kv.KeyValue keyValue(VersionedKeyValue kv) {

@@ -76,8 +76,15 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
         if (events.moreOfRevision()) {
             target.writeByte(FRAGMENT).writeByte(1);
         }
-        for (byte[] event : events.batch().encoded()) {
-            target.writeBytes(event);
+        for (EventField field : events.batch().fields()) {
+            Event large = field.event();
+            if (large == null) {
+                target.writeBytes(field.bytes());
+            } else {
+                int at = target.ensureWritable(field.length()).writerIndex();
+                ProtobufEventEncoder.encodeTo(target.nioBuffer(at, field.length()), large);
+                target.writerIndex(at + field.length());
+            }
         }
     }
 

@@ -187,7 +187,7 @@ final class MemTable {
         System.arraycopy(key.unsafeArray(), 0, target, start + HEADER_BYTES, key.length());
         if (value != null) {
             int valueStart = start + HEADER_BYTES + key.length();
-            System.arraycopy(value.unsafeArray(), 0, target, valueStart, valueBytes);
+            value.copyTo(target, valueStart);
         }
         chunkUsed = Math.min(CHUNK_BYTES, start + size);
         addedBytes += size;

@@ -2,15 +2,13 @@ package io.leme.store.watch.event;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The encoded events of one message, shared by all watchers that receive the same ones.
 public final class EventBatch {
     private final List<EventField> fields;
     private final int bytes;
 
-    /// Written without a lock, because concurrent threads create equal lists.
-    private volatile @Nullable List<byte[]> encoded;
+    
 
     EventBatch(List<EventField> fields) {
         this.fields = List.copyOf(fields);
@@ -23,12 +21,7 @@ public final class EventBatch {
 
     /// The encoded events in order. Callers must not modify them.
     public List<byte[]> encoded() {
-        List<byte[]> known = encoded;
-        if (known == null) {
-            known = fields.stream().map(EventField::bytes).toList();
-            encoded = known;
-        }
-        return known;
+        return fields.stream().map(EventField::bytes).toList();
     }
 
     public int bytes() {

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An event as a part of a message. One with a large value is encoded only when a connection needs
-/// its bytes, so a client in this process gets the value without a copy.
+/// An event as a part of a message. One with a large value is not encoded here: a connection writes
+/// it into its own buffer, and a client in this process gets the value without a copy.
 ///
 /// Threads: any.
 public final class EventField {
@@ -16,10 +16,10 @@ public final class EventField {
     private final Bytes key;
     private final int length;
 
-    /// Until it is encoded; it has a previous value only if that belongs into the message.
-    private volatile @Nullable Event event;
+    /// It has a previous value only if that belongs into the message.
+    private final @Nullable Event event;
 
-    private volatile byte @Nullable [] bytes;
+    private final byte @Nullable [] bytes;
 
     EventField(Event event, boolean withPrevious, EventEncoder encoder) {
         this.encoder = encoder;
@@ -27,10 +27,12 @@ public final class EventField {
         if (ValueTable.isLarge(event.kv().value())) {
             this.event =
                     withPrevious ? event : new Event(event.kind(), event.kv(), Optional.empty());
-            this.length = encoder.length(event, withPrevious);
+            this.bytes = null;
+this.length = encoder.length(event, withPrevious);
         } else {
             byte[] encoded = encoder.encode(event, withPrevious);
-            this.bytes = encoded;
+            this.event = null;
+this.bytes = encoded;
             this.length = encoded.length;
         }
     }
@@ -50,16 +52,6 @@ public final class EventField {
 
     /// Callers must not modify them.
     public byte[] bytes() {
-        byte[] known = bytes;
-        return known == null ? encode() : known;
-    }
-
-    private synchronized byte[] encode() {
-        Event pending = event;
-        if (pending != null) {
-            bytes = encoder.encode(pending, true);
-            event = null;
-        }
-        return Objects.requireNonNull(bytes);
+        return bytes != null ? bytes : encoder.encode(Objects.requireNonNull(event), true);
     }
 }
