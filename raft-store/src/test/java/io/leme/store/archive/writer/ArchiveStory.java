@@ -33,11 +33,13 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Some minutes of clusters that write to one archive, in virtual time. A seed chooses a few kinds
@@ -66,6 +68,7 @@ final class ArchiveStory implements AutoCloseable {
     final Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
     final List<ModelledCluster> clusters = new ArrayList<>();
     final List<String> events = new ArrayList<>();
+    final NavigableSet<Long> moves = new TreeSet<>();
     final AtomicLong now = new AtomicLong(1_800_000_000_000L);
     final UnreliableShare share;
     ModelledCluster main;
@@ -154,6 +157,7 @@ final class ArchiveStory implements AutoCloseable {
             }
             case EMPTIED -> objects.clear();
             case MOVED -> {
+                moves.add(now.get());
                 objects.clear();
                 main.restart();
                 main.round();

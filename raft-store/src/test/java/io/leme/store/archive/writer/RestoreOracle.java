@@ -134,7 +134,9 @@ record RestoreOracle(ArchiveStory story, Consumer<Outcome> count) {
             return;
         }
         count.accept(Outcome.REFUSED);
-        boolean mayLose = !isHarmless() && !story.hasOnly(Trouble.MOVED);
+        // A leader that dies before a move leaves no head that vouches for its last seconds.
+        boolean isBeforeMove = !story.moves.subSet(millis, millis + HEAD_MILLIS).isEmpty();
+        boolean mayLose = !isHarmless() && (isBeforeMove || !story.hasOnly(Trouble.MOVED));
         // The alarm for a cluster that has died is its silence.
         boolean byDeath = !cluster.alive && (mayLose || millis > cluster.archivedTo - HEAD_MILLIS);
         assertThat(byClock || byDeath || (mayLose && cluster.count(ArchiveProgress::gaps) > 0))
