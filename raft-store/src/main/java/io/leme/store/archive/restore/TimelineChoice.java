@@ -64,7 +64,7 @@ final class TimelineChoice {
 
     private List<TimelineContents> atEnd() {
         List<TimelineContents> last =
-                all.stream().filter(each -> all.stream().noneMatch(each::precedes)).toList();
+                all.stream().filter(each -> all.stream().noneMatch(each::isFollowedBy)).toList();
         return last.isEmpty() ? all : last;
     }
 

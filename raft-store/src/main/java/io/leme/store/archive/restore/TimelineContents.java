@@ -132,6 +132,24 @@ record TimelineContents(
         return endMillis() < Math.min(later.bases.getFirst().timeMillis(), later.endMillis());
     }
 
+    /// Whether the end of the archive is in `later` rather than here. Times don't tell, because a
+    /// timeline may have been written under a wrong clock from its beginning to its end. They count
+    /// only where a head can't tell either: one of an earlier release, or of other keys.
+    boolean isFollowedBy(TimelineContents later) {
+        if (later.needsKey || later.head.filter(it -> it.annex().equals(HeadAnnex.NONE)).isPresent()) {
+            return precedes(later);
+        }
+        if (replaced(later) || later.replaced(this)) {
+            // Both are of one log.
+            return endIndex() < later.endIndex();
+        }
+        return later.sawEndOf(this) && !sawEndOf(later);
+    }
+
+    private boolean replaced(TimelineContents other) {
+        return Objects.equals(others().get(other.timeline), HeadAnnex.VANISHED);
+    }
+
     boolean sawEndOf(TimelineContents other) {
         return saw(other) && Objects.equals(others().get(other.timeline), other.fingerprint);
     }

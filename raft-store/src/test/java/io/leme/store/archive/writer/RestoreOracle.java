@@ -21,8 +21,8 @@ import java.util.stream.LongStream;
 /// Restores moments of an [ArchiveStory], and compares them with the model. A wrong state always
 /// fails. A refusal needs both a trouble that explains it and an alarm.
 record RestoreOracle(ArchiveStory story, Consumer<Outcome> count) {
-    /// How many changes of each story are restored, by their time and by their revision.
-    private static final int MOMENTS = Integer.getInteger("leme.archive.moments", 3);
+    
+    
 
     /// Two rounds, within which the leader writes a head.
     private static final long HEAD_MILLIS = 20_000;
@@ -67,7 +67,8 @@ record RestoreOracle(ArchiveStory story, Consumer<Outcome> count) {
         }
     }
 
-    void checkMoments() throws IOException {
+    /// @param most how many changes are restored, by their time and by their revision
+void checkMoments(int most) throws IOException {
         long since = story.now.get() - ModelledCluster.POLICY.retention().toMillis();
         List<Change> changes = new ArrayList<>();
         for (ModelledCluster cluster : story.clusters) {
@@ -77,7 +78,7 @@ record RestoreOracle(ArchiveStory story, Consumer<Outcome> count) {
                     .forEach(millis -> changes.add(new Change(cluster, millis)));
         }
         Collections.shuffle(changes, story.random);
-        for (Change change : changes.subList(0, Math.min(MOMENTS, changes.size()))) {
+        for (Change change : changes.subList(0, Math.min(most, changes.size()))) {
             checkTime(change.cluster(), change.millis());
             checkRevision(change.cluster(), change.millis());
         }
