@@ -154,6 +154,13 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         }
     }
 
+    @Override
+    public void onPingRead(ChannelHandlerContext context, long payload) throws Http2Exception {
+        
+        unary.frames().pings().received(context, payload);
+        super.onPingRead(context, payload);
+    }
+
     /// Whether the request had begun before the headers that end it. If they are the whole request,
     /// they close the client's side at once.
     private boolean hasBegun(int stream) {

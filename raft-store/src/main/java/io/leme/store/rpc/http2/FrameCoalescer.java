@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.concurrent.Future;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Copies small HTTP/2 frames that are written between two flushes into one buffer. A response has
-/// at least three frames, and each would be passed to the kernel separately.
+/// at least three frames, and each would be passed to the kernel separately. A flush without frames
+/// ends here, because TLS would prepare a record for it.
 ///
 /// Belongs to the connection's event loop.
 public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
@@ -23,11 +25,19 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
     private static final int INITIAL_BYTES = 1 << 10;
     private static final int MAX_BYTES = 64 << 10;
 
+    private final BandwidthPings pings = new BandwidthPings(this);
     private @Nullable ChannelHandlerContext context;
     private @Nullable ByteBuf joined;
 
     /// The promises of the frames in `joined`.
     private List<ChannelPromise> promises = new ArrayList<>();
+
+    private long unflushedBytes;
+    private boolean needsFlush;
+
+    public BandwidthPings pings() {
+        return pings;
+    }
 
     @Override
     public void handlerAdded(ChannelHandlerContext added) {
@@ -40,7 +50,9 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
             join(context, frame, promise);
         } else {
             send(context);
-            var _ = context.write(message, promise);
+            needsFlush = true;
+unflushedBytes += message instanceof ByteBuf frame ? frame.readableBytes() : 0;
+var _ = context.write(message, promise);
         }
     }
 
@@ -65,6 +77,25 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
             send(ctx);
         }
         return open(ctx);
+    }
+
+    /// Removes the frame that was written last, if it is this one and has not been sent.
+    boolean takeBack(byte[] frame) {
+        ByteBuf open = joined;
+        if (open == null || open.readableBytes() < frame.length) {
+            return false;
+        }
+        int start = open.writerIndex() - frame.length;
+        if (!open.nioBuffer(start, frame.length).equals(ByteBuffer.wrap(frame))) {
+            return false;
+        }
+        open.writerIndex(start);
+        if (start == 0 && promises.size() == 1) {
+            joined = null;
+            open.release();
+            promises.removeLast().trySuccess();
+        }
+        return true;
     }
 
     /// Completes when the frame that was written last has been sent.
@@ -93,7 +124,9 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
             return;
         }
         joined = null;
-        List<ChannelPromise> written = promises;
+        needsFlush = true;
+unflushedBytes += full.readableBytes();
+List<ChannelPromise> written = promises;
         promises = new ArrayList<>();
         var _ = context.write(full).addListener(done -> complete(written, done));
     }
@@ -110,14 +143,20 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
 
     @Override
     public void flush(ChannelHandlerContext context) {
+        pings.flushing(unflushedBytes + (joined == null ? 0 : joined.readableBytes()));
         send(context);
-        context.flush();
+        unflushedBytes = 0;
+        if (needsFlush ) {
+            needsFlush = false;
+            context.flush();
+        }
     }
 
     /// Fails the frames that were not flushed before the connection ended.
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        ByteBuf left = joined;
+        pings.cancel();
+ByteBuf left = joined;
         if (left != null) {
             joined = null;
             left.release();

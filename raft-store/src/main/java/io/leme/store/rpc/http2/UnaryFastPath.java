@@ -181,7 +181,7 @@ public final class UnaryFastPath {
         return handler.encoder();
     }
 
-    FrameCoalescer frames() {
+    public FrameCoalescer frames() {
         return frames;
     }
 
