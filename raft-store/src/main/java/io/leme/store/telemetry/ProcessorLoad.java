@@ -10,7 +10,7 @@ import java.util.function.DoubleSupplier;
 /// millisecond, so callers get the latest value, and a separate thread measures again when that is
 /// older than [#INTERVAL]. Without callers nothing is measured.
 public final class ProcessorLoad implements DoubleSupplier {
-    private static final Duration INTERVAL = Duration.ofMillis(250);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     /// The load of this machine, or of the container of this process.
     public static final ProcessorLoad SYSTEM = new ProcessorLoad(Ticker.SYSTEM);

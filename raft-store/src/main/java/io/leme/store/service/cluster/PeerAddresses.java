@@ -5,6 +5,7 @@ import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.consensus.PeerEndpoint;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,12 @@ public final class PeerAddresses {
     private final Membership membership;
     private final LongFunction<CompletableFuture<Boolean>> isReachable;
     private final Map<Long, Route> routes = new HashMap<>();
+    private @Nullable Sources sources;
+
+    /// One for each other member, made anew only when the sources change.
+    private List<Runnable> checks = List.of();
+
+    private record Sources(Map<Long, List<String>> peerUrls, List<Peer> logged) {}
 
     /// @param secure whether this member listens with TLS
     /// @param initialUrls the peer URLs of the members that it was started with
@@ -61,12 +69,21 @@ public final class PeerAddresses {
     }
 
     public synchronized void run() {
+        var now = new Sources(Map.copyOf(peerUrls.get()), List.copyOf(membership.current()));
+        if (!now.equals(sources)) {
+            checks = checks(now.peerUrls, now.logged);
+            sources = now;
+        }
+        checks.forEach(Runnable::run);
+    }
+
+    private List<Runnable> checks(Map<Long, List<String>> known, List<Peer> peers) {
+        List<Runnable> found = new ArrayList<>();
         Map<Long, List<PeerEndpoint>> listed = new HashMap<>();
-        Map<Long, List<String>> known = peerUrls.get();
         (known.isEmpty() ? self.initialUrls() : known)
                 .forEach((id, urls) -> listed.put(id, endpoints(urls)));
         Map<Long, PeerEndpoint> logged = new HashMap<>();
-        for (Peer peer : membership.current()) {
+        for (Peer peer : peers) {
             logged.put(peer.id(), new PeerEndpoint(peer.host(), peer.port(), self.secure()));
             listed.putIfAbsent(
                     peer.id(), endpoints(self.initialUrls().getOrDefault(peer.id(), List.of())));
@@ -76,11 +93,13 @@ public final class PeerAddresses {
                     Optional.ofNullable(logged.get(id))
                             .filter(old -> !isOfAnother(old, id, listed));
             if (id != self.id() && (!own.isEmpty() || last.isPresent())) {
-                routes.computeIfAbsent(
+                Route route = routes.computeIfAbsent(
                                 id, _ -> new Route(id, own.isEmpty() ? last.get() : own.getFirst()))
-                        .check(own, last);
-            }
-        });
+                        ;
+found.add(() -> route.check(own, last));
+}
+});
+return found;
     }
 
     /// Where a member is called; empty for an unknown one.
