@@ -132,10 +132,9 @@ size_server() {
   # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
   ((own_initial > 0 || own_young > 0)) || words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
 
-  # The survivor spaces of a member must hold the last segments of its log, or each collection would
-  # move them to the old generation.
+  # The serial collector resizes the young generation only in a full collection, which a member rarely has.
   if [[ $1 == *StoreMain ]] && ((own_initial == 0 && own_young == 0 && young >= 64 && heap >= 192)); then
-    words+=(-XX:NewSize=64m)
+    words+=(-XX:NewSize=48m)
   fi
 
   # Those of a gateway keep their first size, a sixth of the largest young generation, while eden grows.

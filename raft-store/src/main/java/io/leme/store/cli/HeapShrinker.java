@@ -15,7 +15,7 @@ final class HeapShrinker {
     private final LongSupplier committedBytes;
     private final Runnable shrink;
     private long restingBytes;
-    private boolean quiet = true;
+    
     private long startMillis;
     private long startProcessorMillis;
 
@@ -38,7 +38,7 @@ final class HeapShrinker {
         if (!busy && millis - startMillis < QUIET_MILLIS) {
             return;
         }
-        quiet = !busy;
+        
         startMillis = millis;
         startProcessorMillis = processorMillis;
         if (!busy
@@ -49,8 +49,5 @@ final class HeapShrinker {
         }
     }
 
-    /// Whether the process was nearly idle in the last period that was observed whole.
-    boolean isQuiet() {
-        return quiet;
-    }
+    
 }

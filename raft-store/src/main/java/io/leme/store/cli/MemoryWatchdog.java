@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /// Ends a process that is out of memory with exit code 3, where `-XX:+ExitOnOutOfMemoryError` does
 /// not: that option misses direct memory, threads, and a collector that thrashes. Also runs the
-/// [HeapShrinker], the [HeapGrower] and the [OldGarbageLimit].
+/// [HeapShrinker] and the [OldGarbageLimit].
 public final class MemoryWatchdog {
     private static final int OUT_OF_MEMORY = 3;
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -49,7 +49,7 @@ public final class MemoryWatchdog {
 
     private final AtomicBoolean logged = new AtomicBoolean();
     private final HeapShrinker shrinker;
-    private final HeapGrower grower = HeapGrower.ofProcess();
+    
 
     private MemoryWatchdog(double quietLoad) {
         shrinker = HeapShrinker.ofProcess(quietLoad);
@@ -96,9 +96,7 @@ public final class MemoryWatchdog {
                 halt(failing);
             }
             shrinker.observe(millis, TimeUnit.NANOSECONDS.toMillis(system.getProcessCpuTime()));
-            if (!shrinker.isQuiet()) {
-                grower.observe(millis);
-            }
+            
             garbage.observe(millis);
             LockSupport.parkNanos(TICK_NANOS);
         }

@@ -3,12 +3,12 @@ package io.leme.store.cli;
 import io.leme.store.base.Ticker;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Decides when a gateway collects its old generation, where replaced objects and their history
-/// die. The parallel collector would wait until they fill the largest heap, all of which is then
-/// resident, however little of it is alive.
+/// Decides when a server collects its old generation. The serial and the parallel collector would
+/// wait until garbage fills the largest heap, all of which is then resident.
 final class OldGarbageLimit {
     static final long MIN_GARBAGE_BYTES = 48L << 20;
 
@@ -32,10 +32,10 @@ final class OldGarbageLimit {
         liveBytes = oldBytes.getAsLong();
     }
 
-    /// Returns a limit that does nothing unless the JVM uses the parallel collector.
+    /// Returns a limit that does nothing unless the JVM uses one of these collectors.
     static OldGarbageLimit ofProcess() {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
-            if (pool.getName().equals("PS Old Gen")) {
+            if (Set.of("PS Old Gen", "Tenured Gen").contains(pool.getName())) {
                 return new OldGarbageLimit(
                         () -> pool.getUsage().getUsed(), OldGarbageLimit::collect);
             }

@@ -58,11 +58,11 @@ class LauncherMemoryTest {
         "Store, 512, '', false",
         "Store, 4096, LEME_JAVA_OPTS=-Xmx128m, false",
         "Store, 4096, LEME_JAVA_OPTS=-Xmn32m, false",
-        "Leme, 4096, '', false"
+        "Leme, 1024, '', false"
     })
     void aMemberWithEnoughMemoryHasALowerLimitOfItsYoungGeneration(
             String main, int memory, String variables, boolean limited) throws Exception {
-        assertThat(words(main, memory, variables).contains("-XX:NewSize=64m")).isEqualTo(limited);
+        assertThat(words(main, memory, variables).contains("-XX:NewSize=48m")).isEqualTo(limited);
     }
 
     @ParameterizedTest
