@@ -67,7 +67,9 @@ use_prepared_files() {
   if [[ ${LEME_AOT:-on} != off ]] && has_cache "$1"; then
     options+=("-XX:AOTCache=$(cache_of "$1")")
     # Servers for tests don't optimize.
-    if [[ $1 == api-gateway && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
+    if [[ $1 == raft-store && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
+      options+=("@$parts/member-trained.options")
+    elif [[ $1 == api-gateway && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
       options+=("@$parts/trained.options")
       # The methods of a request are due at once. On few processors one compiler thread would get a
       # small share beside the threads that interpret them meanwhile. Idle compiler threads end, but

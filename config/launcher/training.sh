@@ -45,7 +45,7 @@ train() {
 }
 
 # start_members_in_training CACHE: a cluster of three with TLS, whose first member makes the cache
-# and also takes clients without TLS.
+# and also takes clients without TLS. That one waits for each compilation, so elections are slow.
 # Sets `pids`, and the line by which that member says that it is `ready`.
 start_members_in_training() {
   local i url listen peer keys=$directory/keys cluster=()
@@ -59,9 +59,10 @@ start_members_in_training() {
     listen=$url
     if ((i == 0)); then
       listen+=,http://127.0.0.1:${ports[6]}
-      LEME_JAVA_OPTS='' jvm raft-store io.leme.store.StoreMain ${options[@]+"${options[@]}"} "-XX:AOTCacheOutput=$1"
+      LEME_JAVA_OPTS='' jvm raft-store io.leme.store.StoreMain ${options[@]+"${options[@]}"} \
+        "@$parts/member-training.options" -XX:-BackgroundCompilation "-XX:AOTCacheOutput=$1"
     else
-      LEME_JAVA_OPTS='' jvm raft-store io.leme.store.StoreMain ${options[@]+"${options[@]}"}
+      LEME_JAVA_OPTS='' jvm raft-store io.leme.store.StoreMain ${options[@]+"${options[@]}"} "@$parts/member-training.options"
       mkdir "$directory/native$i"
     fi
     words+=(
@@ -71,7 +72,7 @@ start_members_in_training() {
       --initial-cluster "$(IFS=, && printf '%s' "${cluster[*]}")"
       --cert-file "$keys/member.crt" --key-file "$keys/member.key"
       --peer-cert-file "$keys/member.crt" --peer-key-file "$keys/member.key"
-      --peer-trusted-ca-file "$keys/ca.crt" --peer-client-cert-auth
+      --peer-trusted-ca-file "$keys/ca.crt" --peer-client-cert-auth --election-timeout 5000
     )
     ROCKSDB_SHAREDLIB_DIR=$directory/native${i#0} "${words[@]}" >>"$log${i#0}" 2>&1 </dev/null &
     pids+=($!)
@@ -95,12 +96,12 @@ start_gateway_in_training() {
   ready='Leme is ready'
 }
 
-# What servers do most: a store for twelve seconds, a gateway for a fixed number of requests.
+# What servers do most, for a fixed number of requests.
 load_in_training() {
   case $1${with_nodes:+-nodes} in
     api-gateway-nodes) run_bench workloads --against "$directory/data/kubeconfig" ;;
     raft-store)
-      run_bench train --cacert "$directory/keys/ca.crt" --seconds 12 \
+      bench_options=-XX:TieredStopAtLevel=1 run_bench train --cacert "$directory/keys/ca.crt" \
         --endpoints "$(printf 'https://127.0.0.1:%s,' "${ports[@]:0:3}")http://127.0.0.1:${ports[6]}"
       ;;
     api-gateway)

@@ -6,6 +6,7 @@ import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Loads;
+import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
 import io.leme.bench.load.watch.WatchedUpdates;
@@ -16,37 +17,35 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /// Runs `leme bench train`: the load under which the launcher records the AOT cache of the member
-/// at the first endpoint. That member follows in one half of the time and leads in the other.
+/// at the first endpoint. That member follows for one half of the requests and leads for the other.
+/// Their number is fixed, so that a busy machine records as much as an idle one.
 @Command(
         name = "train",
         hidden = true,
         description = "Loads a cluster as Kubernetes does, and moves its leader.",
         mixinStandardHelpOptions = true)
 final class TrainCommand implements Callable<Integer> {
-    /// The updates of one role. With few in flight, a write has a log entry of its own. Many in
-    /// flight make enough calls for the optimizing compiler.
+    /// The updates of one role. Most are lone, because much code runs once for each log entry.
     private static final List<Updates> UPDATES =
             List.of(
-                    new Updates(2, 3_000, 0.25),
-                    new Updates(4, 30_000, 0.1),
-                    new Updates(64, 1_000, 0.25));
+                    new Updates(new Pace.ClosedLoop(1, true), 3_000, 400),
+                    new Updates(new Pace.ClosedLoop(64, true), 3_000, 2_000),
+                    new Updates(new Pace.ClosedLoop(2, true), 30_000, 200),
+                    new Updates(new Pace.OpenLoop(150, 64, Pace.Arrivals.RANDOM), 3_000, 400));
 
-    /// The parts of a role's time for saturated puts, for gets, and for lists.
-    private static final double PUTS = 0.25;
+    private static final int PUTS = 4_000;
+    private static final int GETS = 2_000;
+    private static final int LISTS = 600;
+    private static final int MAX_STEPS = 100;
+private static final Phases STEP = new Phases(Duration.ZERO, Duration.ofMillis(500));
 
-    private static final double GETS = 0.1;
-    private static final double LISTS = 0.05;
-
-    private static final int KEYS_PER_UPDATE_IN_FLIGHT = 10;
+    private static final int BYTES_OF_VALUES = 1_000_000;
     private static final int KEYS_PER_LIST = 10;
     private static final int READS_IN_FLIGHT = 8;
 
     @Mixin private LoadOptions options = new LoadOptions();
 
-    private int status;
-
-    /// @param part of a role's time
-    private record Updates(int inFlight, int valueBytes, double part) {}
+    private record Updates(Pace pace, int valueBytes, int count) {}
 
     @Override
     public Integer call() throws InterruptedException {
@@ -59,7 +58,7 @@ final class TrainCommand implements Callable<Integer> {
             // The first member may have led from the start, and has then not taken over yet.
             leadership.moveTo(0);
         }
-        return status;
+        return 0;
     }
 
     private void load(Connections connections) throws InterruptedException {
@@ -68,32 +67,34 @@ final class TrainCommand implements Callable<Integer> {
         }
         KeyGenerator keys = keys(UPDATES.getFirst());
         Pace reads = new Pace.ClosedLoop(READS_IN_FLIGHT);
-        run("gets", Loads.get(connections, keys), reads, GETS);
-        run("lists", Loads.range(connections, keys, KEYS_PER_LIST, false), reads, LISTS);
-        run("puts", Loads.put(connections, options.keyGenerator()), options.pace(), PUTS);
+        run( Loads.get(connections, keys), reads, GETS);
+        run( Loads.range(connections, keys, KEYS_PER_LIST, false), reads, LISTS);
+        run( Loads.put(connections, options.keyGenerator()), options.pace(), PUTS);
     }
 
     private void update(Connections connections, Updates updates) throws InterruptedException {
         KeyGenerator keys = keys(updates);
         int watchers = options.target().endpoints().size();
-        try (var _ = WatchedUpdates.watch(connections, keys, watchers, phases(updates.part))) {
+        try (var _ = WatchedUpdates.watch(connections, keys, watchers, STEP)) {
             Load load = WatchedUpdates.updates(connections, keys);
-            run("updates", load, new Pace.ClosedLoop(updates.inFlight, true), updates.part);
+            run(load, updates.pace, updates.count);
         }
     }
 
     private static KeyGenerator keys(Updates updates) {
         String prefix = "/registry/pods/%d-bytes/".formatted(updates.valueBytes);
         return KeyGenerator.ofObjects(
-                prefix, KEYS_PER_UPDATE_IN_FLIGHT * updates.inFlight, updates.valueBytes);
+                prefix, BYTES_OF_VALUES / updates.valueBytes, updates.valueBytes);
     }
 
-    private void run(String what, Load load, Pace pace, double part) throws InterruptedException {
-        status |= MeasurementText.print(what, new LoadDriver(load, pace, phases(part)).run());
-    }
-
-    private Phases phases(double part) {
-        long roleNanos = options.phases().measure().toNanos() / 2;
-        return new Phases(Duration.ZERO, Duration.ofNanos((long) (part * roleNanos)));
+    private static void run(Load load, Pace pace, int count) throws InterruptedException {
+        for (long done = 0; done < count; ) {
+            Measurement step = new LoadDriver(load, pace, STEP).run();
+            if (step.firstFailure().isPresent()) {
+                throw new IllegalStateException("a request failed: " + step.firstFailure().get());
+            }
+            // A cluster that answers too late to be counted must not keep the training going.
+            done += Math.max(count / MAX_STEPS, step.operations());
+        }
     }
 }
