@@ -32,26 +32,42 @@ final class CostCommand implements Callable<Integer> {
     @Option(names = "--puts", description = "puts for each column (${DEFAULT-VALUE})")
     private int puts = 800;
 
-    @Option(names = "--value-sizes", split = ",", paramLabel = "BYTES", defaultValue = "3000,30000", description = "sizes of the values (${DEFAULT-VALUE})")
+    @Option(
+            names = "--value-sizes",
+            split = ",",
+            paramLabel = "BYTES",
+            defaultValue = "3000,30000",
+            description = "sizes of the values (${DEFAULT-VALUE})")
     private List<Integer> valueSizes = List.of();
 
     @Option(names = "--java-opts", description = "more JVM options for the members")
     private String javaOptions = "";
 
-    @Option(names = "--directory", defaultValue = "${sys:java.io.tmpdir}", description = "parent directory for the members' data (${DEFAULT-VALUE})")
+    @Option(
+            names = "--directory",
+            defaultValue = "${sys:java.io.tmpdir}",
+            description = "parent directory for the members' data (${DEFAULT-VALUE})")
     private Path directory = Path.of(".");
 
     @Override
     public Integer call() throws IOException, InterruptedException, GeneralSecurityException {
-        if (puts < 1 || valueSizes.stream().anyMatch(bytes -> bytes < 1 || bytes > MAX_VALUE_BYTES)) {
-            throw new IllegalArgumentException("at least one put is required, with 1 to " + MAX_VALUE_BYTES + " bytes");
+        if (puts < 1
+                || valueSizes.stream().anyMatch(bytes -> bytes < 1 || bytes > MAX_VALUE_BYTES)) {
+            throw new IllegalArgumentException(
+                    "at least one put is required, with 1 to " + MAX_VALUE_BYTES + " bytes");
         }
         if (!Files.exists(Path.of("/proc/vmstat"))) {
             throw new IOException("the counts come from /proc, which this system lacks");
         }
         Path root = DataDirectory.create(directory).toAbsolutePath();
         try {
-            print(CostRun.measure(valueSizes, puts, ServerProgram.javaOptions(javaOptions), root, System.err::println));
+            print(
+                    CostRun.measure(
+                            valueSizes,
+                            puts,
+                            ServerProgram.javaOptions(javaOptions),
+                            root,
+                            System.err::println));
         } finally {
             DataDirectory.delete(root);
         }
@@ -62,7 +78,14 @@ final class CostCommand implements Callable<Integer> {
         List<List<String>> rows = new ArrayList<>();
         rows.add(row("for each put", columns.stream().map(Column::heading)));
         for (String label : columns.getFirst().figures().keySet()) {
-            rows.add(row(label, columns.stream().map(column -> Spread.format(column.figures().getOrDefault(label, Double.NaN)))));
+            rows.add(
+                    row(
+                            label,
+                            columns.stream()
+                                    .map(column ->
+                                            Spread.format(
+                                                    column.figures()
+                                                            .getOrDefault(label, Double.NaN)))));
         }
         System.out.println(MachineDescription.describe());
         System.out.print(TextTable.layOut(rows));

@@ -37,7 +37,7 @@ final class TrainCommand implements Callable<Integer> {
     private static final int GETS = 2_000;
     private static final int LISTS = 600;
     private static final int MAX_STEPS = 100;
-private static final Phases STEP = new Phases(Duration.ZERO, Duration.ofMillis(500));
+    private static final Phases STEP = new Phases(Duration.ZERO, Duration.ofMillis(500));
 
     private static final int BYTES_OF_VALUES = 1_000_000;
     private static final int KEYS_PER_LIST = 10;
@@ -67,9 +67,9 @@ private static final Phases STEP = new Phases(Duration.ZERO, Duration.ofMillis(5
         }
         KeyGenerator keys = keys(UPDATES.getFirst());
         Pace reads = new Pace.ClosedLoop(READS_IN_FLIGHT);
-        run( Loads.get(connections, keys), reads, GETS);
-        run( Loads.range(connections, keys, KEYS_PER_LIST, false), reads, LISTS);
-        run( Loads.put(connections, options.keyGenerator()), options.pace(), PUTS);
+        run(Loads.get(connections, keys), reads, GETS);
+        run(Loads.range(connections, keys, KEYS_PER_LIST, false), reads, LISTS);
+        run(Loads.put(connections, options.keyGenerator()), options.pace(), PUTS);
     }
 
     private void update(Connections connections, Updates updates) throws InterruptedException {

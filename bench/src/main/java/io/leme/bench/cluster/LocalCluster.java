@@ -36,8 +36,13 @@ public final class LocalCluster implements AutoCloseable {
             ServerProgram program,
             List<MemberAddress> addresses,
             List<LinkProxy> proxies,
-            Link link, Path directory, boolean tls) {
-        this.certificates = tls ? Optional.of(ClusterCertificates.create(directory.resolve("pki"))) : Optional.empty();
+            Link link,
+            Path directory,
+            boolean tls) {
+        this.certificates =
+                tls
+                        ? Optional.of(ClusterCertificates.create(directory.resolve("pki")))
+                        : Optional.empty();
         this.proxies = List.copyOf(proxies);
         this.link = link;
         this.program = program;
@@ -46,12 +51,14 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /// Starts `size` members without TLS, and returns when each answers a linearizable read.
-    public static LocalCluster start(ServerProgram program, int size, Path directory) throws IOException, InterruptedException {
+    public static LocalCluster start(ServerProgram program, int size, Path directory)
+            throws IOException, InterruptedException {
         return start(program, size, directory, false);
     }
 
     /// @param tls whether clients and peers use TLS
-    public static LocalCluster start(ServerProgram program, int size, Path directory, boolean tls) throws IOException, InterruptedException {
+    public static LocalCluster start(ServerProgram program, int size, Path directory, boolean tls)
+            throws IOException, InterruptedException {
         LocalCluster cluster =
                 new LocalCluster(
                         program, MemberAddress.free(size), List.of(), new Link(), directory, tls);
@@ -60,7 +67,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /// Like [#start], with a proxy in front of each peer port, for [#setRoundTrip].
-    public static LocalCluster startBehindProxies(ServerProgram program, int size, Path directory, boolean tls)
+    public static LocalCluster startBehindProxies(
+            ServerProgram program, int size, Path directory, boolean tls)
             throws IOException, InterruptedException {
         List<LinkProxy> proxies = new ArrayList<>();
         Link link = new Link();
@@ -76,7 +84,8 @@ public final class LocalCluster implements AutoCloseable {
                 proxy.forwardTo(address.peerUrl().getPort(), link);
                 addresses.add(address.behind(proxy.port()));
             }
-            LocalCluster cluster = new LocalCluster(program, addresses, proxies, link, directory, tls);
+            LocalCluster cluster =
+                    new LocalCluster(program, addresses, proxies, link, directory, tls);
             cluster.startAll();
             return cluster;
         } catch (IOException | InterruptedException | RuntimeException e) {

@@ -20,7 +20,10 @@ enum Cause {
     }
 
     static Cause ofThread(String name) {
-        return Stream.of(values()).filter(cause -> cause.threads.matcher(name).matches()).findFirst().orElse(OTHER);
+        return Stream.of(values())
+                .filter(cause -> cause.threads.matcher(name).matches())
+                .findFirst()
+                .orElse(OTHER);
     }
 
     String label() {

@@ -59,12 +59,18 @@ public final class CostRun {
     public record Column(String heading, SequencedMap<String, Double> figures) {}
 
     /// @param puts for each column, after half as many that are not counted
-    public static List<Column> measure(List<Integer> valueSizes, int puts, List<String> javaOptions, Path directory, Consumer<String> progress)
+    public static List<Column> measure(
+            List<Integer> valueSizes,
+            int puts,
+            List<String> javaOptions,
+            Path directory,
+            Consumer<String> progress)
             throws IOException, InterruptedException, GeneralSecurityException {
         List<String> options = new ArrayList<>(javaOptions);
         options.add(CollectorLog.javaOption(directory));
         List<Column> columns = new ArrayList<>();
-        try (var cluster = LocalCluster.start(ServerProgram.leme(options), MEMBERS, directory, true);
+        try (var cluster =
+                        LocalCluster.start(ServerProgram.leme(options), MEMBERS, directory, true);
                 var connections = Connections.open(cluster.target(), MEMBERS);
                 var leadership = ClusterLeader.of(cluster);
                 var http = httpClient(cluster.target().tls().orElseThrow().trustedCa())) {
@@ -82,15 +88,23 @@ public final class CostRun {
         return columns;
     }
 
-    private static HttpClient httpClient(Path authority) throws IOException, GeneralSecurityException {
+    private static HttpClient httpClient(Path authority)
+            throws IOException, GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(null, new TrustManager[] {RestrictedTrustManager.ofServers(Optional.of(authority))}, null);
+        tls.init(
+                null,
+                new TrustManager[] {RestrictedTrustManager.ofServers(Optional.of(authority))},
+                null);
         return HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
     }
 
     private long put(Channel member, KeyGenerator keys) {
         sequence++;
-        PutRequest request = PutRequest.newBuilder().setKey(keys.key(sequence)).setValue(keys.editedValue(sequence)).build();
+        PutRequest request =
+                PutRequest.newBuilder()
+                        .setKey(keys.key(sequence))
+                        .setValue(keys.editedValue(sequence))
+                        .build();
         long start = System.nanoTime();
         var _ = KVGrpc.newBlockingStub(member).withDeadlineAfter(TIMEOUT).put(request);
         return System.nanoTime() - start;
@@ -103,10 +117,12 @@ public final class CostRun {
         }
     }
 
-    private SequencedMap<String, Double> count(LongSupplier put) throws IOException, InterruptedException {
+    private SequencedMap<String, Double> count(LongSupplier put)
+            throws IOException, InterruptedException {
         // A first scrape has code compiled, which is not to count.
         var _ = scrape();
-        repeat(puts / 2, put::getAsLong);
+        Runnable untimed = () -> { var _ = put.getAsLong(); };
+repeat(puts / 2, untimed);
         var threads = new MemberThreads(cluster.processIds());
         var slow = new SlowPuts(threads::runNanos, segmentsVersion());
         var before = ClusterCounters.read(cluster, threads, scrape(), directory);
@@ -115,7 +131,11 @@ public final class CostRun {
 
         // Apart from the rest, because tracing stops a thread at each call.
         int traced = Math.min(puts, MAX_TRACED_PUTS);
-        double calls = SystemCalls.during(() -> repeat(traced, put::getAsLong), cluster.processIds(), directory.resolve("strace.log"));
+        double calls =
+                SystemCalls.during(
+                        () -> repeat(traced, untimed),
+                        cluster.processIds(),
+                        directory.resolve("strace.log"));
 
         SequencedMap<String, Double> figures = figures(before, after);
         figures.putFirst("system calls", calls / traced);
@@ -133,17 +153,23 @@ public final class CostRun {
         SequencedMap<String, Double> figures = new LinkedHashMap<>();
         figures.put("wake-ups", (double) after.wakeUps() - before.wakeUps());
         figures.put("preemptions", (double) after.preemptions() - before.preemptions());
-        figures.put("peer messages", after.growth("leme_store_peer_sent_messages_total", before).sum());
-        figures.put("syncs", after.growth("etcd_disk_wal_fsync_duration_seconds_count", before).sum());
-        var allocated = after.growth("leme_store_heap_allocated_bytes_total", before).summaryStatistics();
+        figures.put(
+                "peer messages", after.growth("leme_store_peer_sent_messages_total", before).sum());
+        figures.put(
+                "syncs", after.growth("etcd_disk_wal_fsync_duration_seconds_count", before).sum());
+        var allocated =
+                after.growth("leme_store_heap_allocated_bytes_total", before).summaryStatistics();
         figures.put("allocated, KB", allocated.getSum() / 1e3);
         figures.put("  most on a member, KB", allocated.getMax() / 1e3);
         figures.put("promoted, KB", collections.promotedBytes() / 1e3);
         figures.put("to the device, KB", (after.deviceBytes() - before.deviceBytes()) / 1e3);
         figures.put("processor, us", seconds * 1e6);
         figures.replaceAll((_, total) -> total / puts);
-        figures.put("  compilers, %", (after.compilerNanos() - before.compilerNanos()) / 1e7 / seconds);
-        figures.put("longest young pause, ms", collections.pauseMillis().stream().reduce(0.0, Math::max));
+        figures.put(
+                "  compilers, %", (after.compilerNanos() - before.compilerNanos()) / 1e7 / seconds);
+        figures.put(
+                "longest young pause, ms",
+                collections.pauseMillis().stream().reduce(0.0, Math::max));
         return figures;
     }
 
@@ -161,7 +187,8 @@ public final class CostRun {
     private List<String> scrape() throws IOException, InterruptedException {
         List<String> pages = new ArrayList<>();
         for (URI member : cluster.target().endpoints()) {
-            var request = HttpRequest.newBuilder(member.resolve("/metrics")).timeout(TIMEOUT).build();
+            var request =
+                    HttpRequest.newBuilder(member.resolve("/metrics")).timeout(TIMEOUT).build();
             pages.add(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
         }
         return pages;

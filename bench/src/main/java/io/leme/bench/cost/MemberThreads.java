@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 final class MemberThreads {
     private static final Pattern FIRST_NUMBER = Pattern.compile("(\\d+)");
     private static final Pattern SLEEPS = Pattern.compile("\nvoluntary_ctxt_switches:\\s+(\\d+)");
-    private static final Pattern PREEMPTIONS = Pattern.compile("nonvoluntary_ctxt_switches:\\s+(\\d+)");
+    private static final Pattern PREEMPTIONS =
+            Pattern.compile("nonvoluntary_ctxt_switches:\\s+(\\d+)");
 
     private final List<Counter> sleeps = new ArrayList<>();
     private final List<Counter> preemptions = new ArrayList<>();
@@ -35,8 +36,11 @@ final class MemberThreads {
         sleeps.add(new Counter(thread.resolve("status"), SLEEPS));
         preemptions.add(new Counter(thread.resolve("status"), PREEMPTIONS));
         read(thread.resolve("comm"))
-                .map(name -> runNanos.computeIfAbsent(Cause.ofThread(name.strip()), _ -> new ArrayList<>()))
-                .ifPresent(kind -> kind.add(new Counter(thread.resolve("schedstat"), FIRST_NUMBER)));
+                .map(name ->
+                        runNanos.computeIfAbsent(
+                                Cause.ofThread(name.strip()), _ -> new ArrayList<>()))
+                .ifPresent(
+                        kind -> kind.add(new Counter(thread.resolve("schedstat"), FIRST_NUMBER)));
     }
 
     long wakeUps() {
@@ -74,7 +78,12 @@ final class MemberThreads {
         }
 
         long get() {
-            last = read(file).map(number::matcher).filter(Matcher::find).map(found -> Long.valueOf(found.group(1))).orElse(last);
+            last =
+                    read(file)
+                            .map(number::matcher)
+                            .filter(Matcher::find)
+                            .map(found -> Long.valueOf(found.group(1)))
+                            .orElse(last);
             return last;
         }
     }

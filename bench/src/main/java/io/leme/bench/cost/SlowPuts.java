@@ -12,7 +12,8 @@ final class SlowPuts {
     /// Threads that have run for less than this part of a put's time don't explain it.
     private static final double MIN_SHARE = 0.2;
 
-    private static final List<Cause> THREADS = List.of(Cause.COLLECTION, Cause.FLUSH, Cause.COMPILER);
+    private static final List<Cause> THREADS =
+            List.of(Cause.COLLECTION, Cause.FLUSH, Cause.COMPILER);
 
     private final ToLongFunction<Cause> runNanos;
     private final LongSupplier segmentsVersion;
@@ -40,7 +41,10 @@ final class SlowPuts {
                 cause = THREADS.get(i);
             }
         }
-        puts.add(new Put(nanos, segmentsVersion.getAsLong() == segments ? cause : Cause.NEW_SEGMENT));
+        puts.add(
+                new Put(
+                        nanos,
+                        segmentsVersion.getAsLong() == segments ? cause : Cause.NEW_SEGMENT));
     }
 
     double millis(int percentile) {
@@ -53,6 +57,8 @@ final class SlowPuts {
     }
 
     private Stream<Put> from(int percentile) {
-        return puts.stream().sorted(Comparator.comparingLong(Put::nanos)).skip((long) puts.size() * percentile / 100);
+        return puts.stream()
+                .sorted(Comparator.comparingLong(Put::nanos))
+                .skip((long) puts.size() * percentile / 100);
     }
 }

@@ -19,7 +19,8 @@ final class SystemCalls {
 
     /// @param log a file for the output of strace
     /// @return NaN if strace is not installed, or may not attach
-    static double during(Runnable load, List<Long> processIds, Path log) throws IOException, InterruptedException {
+    static double during(Runnable load, List<Long> processIds, Path log)
+            throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("env", "strace", "-fc", "-Ucalls,name"));
         processIds.forEach(id -> command.add("-p" + id));
         Files.deleteIfExists(log);

@@ -1,6 +1,8 @@
 package io.leme.bench.micro;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Envelope;
+import io.leme.store.command.Put;
 import io.leme.store.command.codec.EnvelopeCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -29,11 +31,21 @@ public class EnvelopeCodecBenchmark {
 
     private Envelope envelope = new Envelopes(1).ofPuts(1);
     private byte[] encoded = {};
+    private byte[] lone = {};
 
     @Setup
     public void seal() {
         envelope = new Envelopes(100_000).ofPuts(PUTS);
         encoded = EnvelopeCodec.encode(envelope);
+        var large =
+                new Put(Bytes.utf8("pod"), Bytes.wrap(new byte[30_000]), 0, false, false, false);
+        lone = EnvelopeCodec.encode(new Envelope(1, 1, List.of(large)));
+    }
+
+    /// An envelope with a single put of 30 KB.
+    @Benchmark
+    public List<Envelope> decodeLone() {
+        return EnvelopeCodec.decode(ByteBuffer.wrap(lone));
     }
 
     @Benchmark

@@ -43,6 +43,17 @@ class ProductionLoadTest {
     }
 
     @Test
+    void anEditChangesLittleOfItsObject() {
+        KeyGenerator keys = KeyGenerator.ofObjects("pods/", 10, 3000);
+        byte[] before = keys.editedValue(11).toByteArray();
+        byte[] after = keys.editedValue(21).toByteArray();
+
+        assertThat(after).hasSize(3000);
+        assertThat(IntStream.range(0, 3000).filter(i -> before[i] != after[i]))
+                .hasSizeBetween(50, 200);
+    }
+
+    @Test
     void noObjectIsUpdatedAgainBeforeAllOthers() {
         KeyGenerator keys = KeyGenerator.ofObjects("pods/", 100, 10);
 

@@ -79,7 +79,9 @@ public final class ByteInput {
     /// must not change afterwards.
     public Bytes sizedSlice() {
         int length = count();
-        if (length < MIN_SLICE_BYTES || !buffer.hasArray() || buffer.array().length > MAX_SLICE_WASTE * length) {
+        if (length < MIN_SLICE_BYTES
+                || !buffer.hasArray()
+                || buffer.array().length > MAX_SLICE_WASTE * length) {
             return raw(length);
         }
         Bytes slice = Bytes.slice(buffer.array(), buffer.arrayOffset() + buffer.position(), length);

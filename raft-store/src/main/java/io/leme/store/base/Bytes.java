@@ -30,12 +30,12 @@ public final class Bytes implements Comparable<Bytes> {
 
     private Bytes(byte[] array) {
         this(array, 0, array.length);
-}
+    }
 
-private Bytes(byte[] array, int offset, int length) {
-this.array = array;
-this.offset = offset;
-this.length = length;
+    private Bytes(byte[] array, int offset, int length) {
+        this.array = array;
+        this.offset = offset;
+        this.length = length;
     }
 
     /// A copy of `array`.
@@ -65,10 +65,12 @@ this.length = length;
     }
 
     public int length() {
-        return length; }
+        return length;
+    }
 
     public boolean isEmpty() {
-        return length == 0; }
+        return length == 0;
+    }
 
     public byte at(int index) {
         return array[offset + Objects.checkIndex(index, length)];

@@ -15,7 +15,7 @@ final class HeapShrinker {
     private final LongSupplier committedBytes;
     private final Runnable shrink;
     private long restingBytes;
-    
+
     private long startMillis;
     private long startProcessorMillis;
 
@@ -38,7 +38,7 @@ final class HeapShrinker {
         if (!busy && millis - startMillis < QUIET_MILLIS) {
             return;
         }
-        
+
         startMillis = millis;
         startProcessorMillis = processorMillis;
         if (!busy
@@ -48,6 +48,4 @@ final class HeapShrinker {
             restingBytes = committedBytes.getAsLong();
         }
     }
-
-    
 }

@@ -49,7 +49,6 @@ public final class MemoryWatchdog {
 
     private final AtomicBoolean logged = new AtomicBoolean();
     private final HeapShrinker shrinker;
-    
 
     private MemoryWatchdog(double quietLoad) {
         shrinker = HeapShrinker.ofProcess(quietLoad);
@@ -96,7 +95,7 @@ public final class MemoryWatchdog {
                 halt(failing);
             }
             shrinker.observe(millis, TimeUnit.NANOSECONDS.toMillis(system.getProcessCpuTime()));
-            
+
             garbage.observe(millis);
             LockSupport.parkNanos(TICK_NANOS);
         }

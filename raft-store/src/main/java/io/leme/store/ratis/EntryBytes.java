@@ -23,7 +23,9 @@ final class EntryBytes extends ByteOutput {
             throw new UncheckedIOException("this output does not fail", impossible);
         }
         ByteBuffer shared = output.last;
-        return shared != null && shared.remaining() == bytes.size() ? shared : bytes.asReadOnlyByteBuffer();
+        return shared != null && shared.remaining() == bytes.size()
+                ? shared
+                : bytes.asReadOnlyByteBuffer();
     }
 
     @Override

@@ -160,8 +160,7 @@ public final class RatisMetrics extends MetricRegistries {
             return switch (name) {
                 case SYNC -> Objects.requireNonNullElse(syncs.get(info.getPrefix()), NO_TIMER);
                 case PURGE -> () -> atEnd(directory().purging());
-case START_SEGMENT, FINISH_SEGMENT ->
-                        () -> atEnd(directory()::segmentsChanged);
+                case START_SEGMENT, FINISH_SEGMENT -> () -> atEnd(directory()::segmentsChanged);
                 case TRUNCATE ->
                         () -> {
                             DirectorySync directory = directory();

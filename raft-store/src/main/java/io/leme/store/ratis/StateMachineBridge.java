@@ -55,8 +55,6 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     /// almost a minute of it.
     private static final long MAX_KEPT_BYTES = 1L << 30;
 
-    
-
     private final ReplicatedState state;
     private final Supervisor supervisor;
     private final DirectorySync directory;

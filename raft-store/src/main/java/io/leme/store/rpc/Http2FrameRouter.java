@@ -156,7 +156,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
 
     @Override
     public void onPingRead(ChannelHandlerContext context, long payload) throws Http2Exception {
-        
+
         unary.frames().pings().received(context, payload);
         super.onPingRead(context, payload);
     }

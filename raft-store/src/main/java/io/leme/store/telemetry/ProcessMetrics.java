@@ -37,7 +37,12 @@ public final class ProcessMetrics {
                 "process_start_time_seconds",
                 "Start time of the process since unix epoch in seconds.",
                 () -> ManagementFactory.getRuntimeMXBean().getStartTime() / 1000.0);
-        metrics.counter("leme_store_heap_allocated_bytes", "Bytes allocated on the heap, also if they were freed since.", () -> ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean()).getTotalThreadAllocatedBytes());
+        metrics.counter(
+                "leme_store_heap_allocated_bytes",
+                "Bytes allocated on the heap, also if they were freed since.",
+                () ->
+                        ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean())
+                                .getTotalThreadAllocatedBytes());
         if (ManagementFactory.getOperatingSystemMXBean()
                 instanceof com.sun.management.UnixOperatingSystemMXBean system) {
             metrics.counter(

@@ -95,7 +95,9 @@ public final class HubEventLoop implements AutoCloseable {
     ///
     /// @return whether it has
     boolean deliverHere(List<RevisionEvents> revisions) {
-        if (revisions.size() > SMALL_ROUND_REVISIONS || bytes(revisions) > SMALL_ROUND_BYTES || !turn.tryLock()) {
+        if (revisions.size() > SMALL_ROUND_REVISIONS
+                || bytes(revisions) > SMALL_ROUND_BYTES
+                || !turn.tryLock()) {
             return false;
         }
         try {

@@ -106,7 +106,8 @@ public final class WatchHub implements AutoCloseable {
     public void changed(List<RevisionEvents> revisions) {
         changed = revisions.getLast().revision();
         int watchers = counters.watchers.get();
-        boolean isSmall = watchers <= FEW_WATCHERS && receivers <= FEW_RECEIVERS && slowStreams.get() == 0;
+        boolean isSmall =
+                watchers <= FEW_WATCHERS && receivers <= FEW_RECEIVERS && slowStreams.get() == 0;
         if (watchers > 0 && !(isSmall && eventLoop.deliverHere(revisions))) {
             eventLoop.changed(revisions);
         }
@@ -301,8 +302,11 @@ public final class WatchHub implements AutoCloseable {
             }
         }
         int sent = 0;
-for (WatcherGroup group : touched) { sent += send(group); group.endRound(); }
-receivers = sent;
+        for (WatcherGroup group : touched) {
+            sent += send(group);
+            group.endRound();
+        }
+        receivers = sent;
     }
 
     private void match(RevisionEvents revision, List<WatcherGroup> touched) {
@@ -321,12 +325,12 @@ receivers = sent;
 
     /// Returns the number of its watchers.
     private int send(WatcherGroup group) {
-int watchers = 0;
+        int watchers = 0;
         long first = group.firstRevision();
         List<RevisionBatcher.Piece> shared = group.piecesFrom(first, encoder);
         List<HubWatcher> full = new ArrayList<>();
         for (HubWatcher watcher = group.first; watcher != null; watcher = watcher.after) {
-watchers++;
+            watchers++;
             List<RevisionBatcher.Piece> pieces =
                     watcher.next <= first ? shared : group.piecesFrom(watcher.next, encoder);
             if (!send(watcher, pieces)) {
@@ -337,7 +341,7 @@ watchers++;
             synced.remove(watcher);
             unsync(watcher, watcher.next);
         }
-return watchers;
+        return watchers;
     }
 
     /// Returns false when the queue of the client is full; `next` is then the first revision that

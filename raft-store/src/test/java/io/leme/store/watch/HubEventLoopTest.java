@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -49,6 +50,36 @@ class HubEventLoopTest {
         assertThat(told.poll(2, TimeUnit.MINUTES)).isEqualTo("revision 7");
         assertThat(told.poll(2, TimeUnit.MINUTES)).isEqualTo(OVERRUN);
         assertThat(told.poll()).isNull();
+    }
+
+    @Test
+    void theCallerDeliversOnlyASmallRoundThatOvertakesNothing() {
+        assertThat(mailbox.deliverHere(List.of(small(7)))).isTrue();
+        assertThat(mailbox.deliverHere(List.of(revision(8, 1)))).isFalse();
+        mailbox.changed(List.of(revision(8, 1)));
+        assertThat(mailbox.deliverHere(List.of(small(9)))).isFalse();
+
+        assertThat(told).containsExactly("revision 7");
+    }
+
+    @Test
+    void theCallerDoesNotWaitForATaskThatRuns() throws InterruptedException {
+        var end = new CompletableFuture<Void>();
+        mailbox.run(() -> {
+            told.add("running");
+            end.join();
+        });
+        mailbox.start();
+        assertThat(told.poll(2, TimeUnit.MINUTES)).isEqualTo("running");
+
+        assertThat(mailbox.deliverHere(List.of(small(7)))).isFalse();
+        end.complete(null);
+    }
+
+    private static RevisionEvents small(long revision) {
+        var kv = new VersionedKeyValue(Bytes.utf8("k"), Bytes.EMPTY, revision, revision, 1, 0);
+        return new RevisionEvents(
+                revision, List.of(new Event(Event.Kind.PUT, kv, Optional.empty())));
     }
 
     private static RevisionEvents revision(long revision, int mebibytes) {

@@ -89,7 +89,8 @@ public final class PointInTimeRestore implements DataDirectoryBuilder.Source {
             replay(timeline, earlier, Optional.empty(), directory);
             return;
         }
-        boolean isFirstArchived = earlier.isEmpty() && timeline.head().isPresent() && timeline.hasBeginning();
+        boolean isFirstArchived =
+                earlier.isEmpty() && timeline.head().isPresent() && timeline.hasBeginning();
         if (!earlier.isEmpty()) {
             try (ReplayedState state = newestOf(earlier, directory)) {
                 if (new Replay(timeline, state, point, Optional.empty(), log)

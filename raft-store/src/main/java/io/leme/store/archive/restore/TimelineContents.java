@@ -136,7 +136,8 @@ record TimelineContents(
     /// timeline may have been written under a wrong clock from its beginning to its end. They count
     /// only where a head can't tell either: one of an earlier release, or of other keys.
     boolean isFollowedBy(TimelineContents later) {
-        if (later.needsKey || later.head.filter(it -> it.annex().equals(HeadAnnex.NONE)).isPresent()) {
+        if (later.needsKey
+                || later.head.filter(it -> it.annex().equals(HeadAnnex.NONE)).isPresent()) {
             return precedes(later);
         }
         if (replaced(later) || later.replaced(this)) {

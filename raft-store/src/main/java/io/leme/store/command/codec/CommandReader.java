@@ -132,7 +132,9 @@ final class CommandReader {
 
     private Put put() {
         int flags = flags(Tags.PREV_KV | Tags.IGNORE_VALUE | Tags.IGNORE_LEASE);
-        return new Put(input.sized(), input.sizedSlice(),
+        return new Put(
+                input.sized(),
+                input.sizedSlice(),
                 input.varint(),
                 (flags & Tags.PREV_KV) != 0,
                 (flags & Tags.IGNORE_VALUE) != 0,

@@ -24,9 +24,12 @@ public final class SingleEntries {
                     throw renamed;
                 }
                 long first = Segment.of(file).findAny().orElseThrow().first();
-                name = Segment.in(file.resolveSibling(".")).stream()
-                        .filter(segment -> segment.first() == first)
-                        .map(Segment::file).findAny().orElse(file);
+                name =
+                        Segment.in(file.resolveSibling(".")).stream()
+                                .filter(segment -> segment.first() == first)
+                                .map(Segment::file)
+                                .findAny()
+                                .orElse(file);
             }
         }
     }

@@ -77,7 +77,9 @@ final class PeerConnection extends Http2EventAdapter {
                         .build();
         state.addListener(this);
         liveness = new Liveness(loop.pingInterval(), this::ping, this::onSilence, loop.ticker());
-        channel.pipeline().addFirst(liveness).addLast(new EmptyFlushFilter(), http2, new Failures());
+        channel.pipeline()
+                .addFirst(liveness)
+                .addLast(new EmptyFlushFilter(), http2, new Failures());
         context = channel.pipeline().context(http2);
         account = limits == null ? null : limits.open(channel);
     }

@@ -50,11 +50,11 @@ public final class ProtobufEventEncoder implements EventEncoder {
     }
 
     private static void write(io.leme.wire.kv.Event message, CodedOutputStream output) {
-try {
+        try {
             output.writeMessage(EVENTS_FIELD_NUMBER, message);
             output.checkNoSpaceLeft();
         } catch (IOException impossible) {
             throw new UncheckedIOException("a buffer of the right size has room", impossible);
-}
+        }
     }
 }

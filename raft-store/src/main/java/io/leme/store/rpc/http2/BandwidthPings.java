@@ -45,11 +45,13 @@ public final class BandwidthPings {
     public void received(ChannelHandlerContext connection, long payload) {
         if (payload == PAYLOAD && timeout == null && frames.takeBack(ACK)) {
             flushedBytes = 0;
-            Runnable late = () -> {
-                answer();
-                connection.flush();
-            };
-            timeout = connection.executor().schedule(late, MAX_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+            Runnable late =
+                    () -> {
+                        answer();
+                        connection.flush();
+                    };
+            timeout =
+                    connection.executor().schedule(late, MAX_DELAY.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 

@@ -51,8 +51,8 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
         } else {
             send(context);
             needsFlush = true;
-unflushedBytes += message instanceof ByteBuf frame ? frame.readableBytes() : 0;
-var _ = context.write(message, promise);
+            unflushedBytes += message instanceof ByteBuf frame ? frame.readableBytes() : 0;
+            var _ = context.write(message, promise);
         }
     }
 
@@ -125,8 +125,8 @@ var _ = context.write(message, promise);
         }
         joined = null;
         needsFlush = true;
-unflushedBytes += full.readableBytes();
-List<ChannelPromise> written = promises;
+        unflushedBytes += full.readableBytes();
+        List<ChannelPromise> written = promises;
         promises = new ArrayList<>();
         var _ = context.write(full).addListener(done -> complete(written, done));
     }
@@ -146,7 +146,7 @@ List<ChannelPromise> written = promises;
         pings.flushing(unflushedBytes + (joined == null ? 0 : joined.readableBytes()));
         send(context);
         unflushedBytes = 0;
-        if (needsFlush ) {
+        if (needsFlush) {
             needsFlush = false;
             context.flush();
         }
@@ -156,7 +156,7 @@ List<ChannelPromise> written = promises;
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         pings.cancel();
-ByteBuf left = joined;
+        ByteBuf left = joined;
         if (left != null) {
             joined = null;
             left.release();

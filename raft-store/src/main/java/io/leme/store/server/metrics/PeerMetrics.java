@@ -40,7 +40,10 @@ public final class PeerMetrics {
     }
 
     private void traffic() {
-        metrics.counters("leme_store_peer_sent_messages_total", "Messages sent to peers.", series -> series.putAll(each(TO, PeerCounters::sentMessages)));
+        metrics.counters(
+                "leme_store_peer_sent_messages_total",
+                "Messages sent to peers.",
+                series -> series.putAll(each(TO, PeerCounters::sentMessages)));
         counters("peer_sent_bytes_total", "Bytes sent to peers.", TO, PeerCounters::sentBytes);
 
         counters(

@@ -93,13 +93,14 @@ public final class PeerAddresses {
                     Optional.ofNullable(logged.get(id))
                             .filter(old -> !isOfAnother(old, id, listed));
             if (id != self.id() && (!own.isEmpty() || last.isPresent())) {
-                Route route = routes.computeIfAbsent(
-                                id, _ -> new Route(id, own.isEmpty() ? last.get() : own.getFirst()))
-                        ;
-found.add(() -> route.check(own, last));
-}
-});
-return found;
+                Route route =
+                        routes.computeIfAbsent(
+                                id,
+                                _ -> new Route(id, own.isEmpty() ? last.get() : own.getFirst()));
+                found.add(() -> route.check(own, last));
+            }
+        });
+        return found;
     }
 
     /// Where a member is called; empty for an unknown one.

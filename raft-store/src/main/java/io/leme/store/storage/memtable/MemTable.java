@@ -55,9 +55,9 @@ final class MemTable {
     private static final int MAX_RECYCLED_CHUNKS = 32;
 
     private static final int LARGE_ROW_BYTES = 512;
-    
-/// Few enough that a drain keeps a processor for about a millisecond.
-private static final int ENOUGH_LARGE_BYTES = 512 << 10;
+
+    /// Few enough that a drain keeps a processor for about a millisecond.
+    private static final int ENOUGH_LARGE_BYTES = 512 << 10;
 
     /// A row begins with two numbers: the length of its key and that of its value.
     private static final int HEADER_BYTES = 2 * Integer.BYTES;

@@ -67,9 +67,9 @@ final class RocksOptions implements AutoCloseable {
 
     private static final long MANIFEST_BYTES = 16 << 20;
     private static final long TARGET_FILE_BYTES = 32 << 20;
-    
-/// A sync of the log may wait for so much of a flush or a compaction.
-private static final long SYNC_STEP_BYTES = 256 << 10;
+
+    /// A sync of the log may wait for so much of a flush or a compaction.
+    private static final long SYNC_STEP_BYTES = 256 << 10;
 
     /// No limit, until [CompactionGuard] sets one.
     private static final long INITIAL_BYTES_PER_SECOND = 64L << 30;
@@ -127,7 +127,7 @@ private static final long SYNC_STEP_BYTES = 256 << 10;
                 .setRateLimiter(writeRate)
                 .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
                 .setBytesPerSync(SYNC_STEP_BYTES)
-.setWritableFileMaxBufferSize(SYNC_STEP_BYTES)
+                .setWritableFileMaxBufferSize(SYNC_STEP_BYTES)
                 .setMaxManifestFileSize(MANIFEST_BYTES)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setKeepLogFileNum(2)

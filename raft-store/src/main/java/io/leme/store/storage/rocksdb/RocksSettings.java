@@ -36,15 +36,18 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
                 besideHeapOf(
                         Runtime.getRuntime().maxMemory(),
                         NativeBudget.ofProcess().rocksCacheBytes());
-        return Boolean.getBoolean(StoreBudget.SHARED_HEAP) ? alone.besideGateway() : alone.staggered(ThreadLocalRandom.current().nextDouble());
+        return Boolean.getBoolean(StoreBudget.SHARED_HEAP)
+                ? alone.besideGateway()
+                : alone.staggered(ThreadLocalRandom.current().nextDouble());
     }
 
-    /// With up to a quarter less for memtables. Members write the same rows, so with equal sizes all
-    /// would flush at the same moment, and no quorum would be left with an idle disk.
+    /// With up to a quarter less for memtables. Members write the same rows, so with equal sizes
+    /// all would flush at the same moment, and no quorum would be left with an idle disk.
     ///
     /// @param chance from 0 to 1
     RocksSettings staggered(double chance) {
-        return new RocksSettings(cacheBytes, (long) (memtableBytes * (1 - chance / 4)), backgroundJobs);
+        return new RocksSettings(
+                cacheBytes, (long) (memtableBytes * (1 - chance / 4)), backgroundJobs);
     }
 
     /// A gateway caches the objects itself, and reads few values twice. Memtables shrink less,

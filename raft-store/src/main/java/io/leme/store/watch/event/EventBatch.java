@@ -8,8 +8,6 @@ public final class EventBatch {
     private final List<EventField> fields;
     private final int bytes;
 
-    
-
     EventBatch(List<EventField> fields) {
         this.fields = List.copyOf(fields);
         this.bytes = fields.stream().mapToInt(EventField::length).sum();

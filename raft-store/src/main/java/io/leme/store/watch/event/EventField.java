@@ -28,11 +28,11 @@ public final class EventField {
             this.event =
                     withPrevious ? event : new Event(event.kind(), event.kv(), Optional.empty());
             this.bytes = null;
-this.length = encoder.length(event, withPrevious);
+            this.length = encoder.length(event, withPrevious);
         } else {
             byte[] encoded = encoder.encode(event, withPrevious);
             this.event = null;
-this.bytes = encoded;
+            this.bytes = encoded;
             this.length = encoded.length;
         }
     }

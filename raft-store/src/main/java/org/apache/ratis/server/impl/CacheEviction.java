@@ -13,8 +13,6 @@ import org.apache.ratis.util.AwaitToRun;
 public final class CacheEviction {
     private CacheEviction() {}
 
-    
-
     /// Called once, before the server is closed.
     public static void stop(RaftServer.Division division) {
         ((AwaitToRun) RatisInternals.CACHE_EVICTION.get(division.getRaftLog())).close();

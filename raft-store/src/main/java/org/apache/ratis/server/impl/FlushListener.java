@@ -38,7 +38,8 @@ public final class FlushListener implements Runnable {
     @Override
     public void run() {
         acknowledged.lowerTo(log.getFlushIndex());
-        if (RatisInternals.WORKER_SEGMENT.getNullable(worker) instanceof SegmentedRaftLogOutputStream open) {
+        if (RatisInternals.WORKER_SEGMENT.getNullable(worker)
+                instanceof SegmentedRaftLogOutputStream open) {
             checksum.useIn(open);
             SegmentChannel.useIn(open);
         }

@@ -25,7 +25,7 @@ final class IntrinsicCrc32C extends PureJavaCrc32C {
 
     /// Replaces the checksum of the open segment, unless that has been done.
     void useIn(Object open) {
-        if ( !open.equals(segment)) {
+        if (!open.equals(segment)) {
             RatisInternals.SEGMENT_CHECKSUM.set(open, this);
             segment = open;
         }

@@ -124,7 +124,8 @@ public final class RatisInternals {
     /// The file of a segment, with a buffer.
     public static final PrivateField SEGMENT_FILE = field(WORKER_SEGMENT.type(), "out");
 
-    public static final PrivateField FILE_CHANNEL = field(SEGMENT_FILE.type(), "fileChannel", FileChannel.class);
+    public static final PrivateField FILE_CHANNEL =
+            field(SEGMENT_FILE.type(), "fileChannel", FileChannel.class);
 
     /// Whether all that was written to the file has been synced.
     static final PrivateField FILE_SYNCED = field(SEGMENT_FILE.type(), "forced", boolean.class);

@@ -22,7 +22,7 @@ final class ArchiveSimulationTest {
     private static final long FIRST_SEED = Long.getLong("leme.seed", 0);
     private static final int USUAL_SEEDS = 16;
     private static final int SEEDS = Integer.getInteger("leme.archive.seeds", USUAL_SEEDS);
-private static final int MOMENTS = Integer.getInteger("leme.archive.moments", 3);
+    private static final int MOMENTS = Integer.getInteger("leme.archive.moments", 3);
 
     /// A story often waits for the threads of its states.
     private static final int THREADS = 6;

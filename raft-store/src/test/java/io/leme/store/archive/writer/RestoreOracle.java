@@ -21,8 +21,6 @@ import java.util.stream.LongStream;
 /// Restores moments of an [ArchiveStory], and compares them with the model. A wrong state always
 /// fails. A refusal needs both a trouble that explains it and an alarm.
 record RestoreOracle(ArchiveStory story, Consumer<Outcome> count) {
-    
-    
 
     /// Two rounds, within which the leader writes a head.
     private static final long HEAD_MILLIS = 20_000;
@@ -68,7 +66,7 @@ record RestoreOracle(ArchiveStory story, Consumer<Outcome> count) {
     }
 
     /// @param most how many changes are restored, by their time and by their revision
-void checkMoments(int most) throws IOException {
+    void checkMoments(int most) throws IOException {
         long since = story.now.get() - ModelledCluster.POLICY.retention().toMillis();
         List<Change> changes = new ArrayList<>();
         for (ModelledCluster cluster : story.clusters) {

@@ -19,7 +19,8 @@ final class BandwidthPingsTest {
     private static final String ANSWER = ACK + "02041010090e0707";
 
     private final FrameCoalescer frames = new FrameCoalescer();
-    private final EmbeddedChannel channel = new EmbeddedChannel(frames, new ChannelInboundHandlerAdapter());
+    private final EmbeddedChannel channel =
+            new EmbeddedChannel(frames, new ChannelInboundHandlerAdapter());
 
     @BeforeEach
     void stopTime() {

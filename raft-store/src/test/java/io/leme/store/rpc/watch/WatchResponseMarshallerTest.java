@@ -10,9 +10,11 @@ import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.watch.event.EncodedEvent;
 import io.leme.store.watch.event.EventBatch;
+import io.leme.store.watch.event.EventField;
 import io.leme.store.watch.event.RevisionBatcher;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.WatchResponse;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,18 @@ class WatchResponseMarshallerTest {
             assertThat(sent.getEventsList())
                     .hasSize(2)
                     .allMatch(each -> each.hasPrevKv() == withPrevious);
+        }
+    }
+
+    @Test
+    void aLargeEventIsWrittenStraightIntoABuffer() {
+        for (boolean withPrevious : new boolean[] {false, true}) {
+            EventField large = batch(withPrevious).fields().getLast();
+            ByteBuffer target = ByteBuffer.allocateDirect(large.length());
+
+            ProtobufEventEncoder.encodeTo(target, large.event());
+
+            assertThat(target.clear()).isEqualTo(ByteBuffer.wrap(large.bytes()));
         }
     }
 

@@ -9,7 +9,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.RatisInternals;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 
 /// Drops entries from Ratis' cache once they are applied and sent, so that they die young. Ratis
 /// 3.3.0 keeps two segments on the heap, which every young collection would copy.
@@ -53,7 +52,9 @@ public final class EntryCache {
         }
         bytesSinceDrop = 0;
         long sent = index;
-        for (long next : Objects.requireNonNullElse(division.getInfo().getFollowerNextIndices(), new long[0])) {
+        for (long next :
+                Objects.requireNonNullElse(
+                        division.getInfo().getFollowerNextIndices(), new long[0])) {
             sent = Math.min(sent, next - 1);
         }
         dropUpTo(Math.max(sent, index - MAX_KEPT_ENTRIES));
@@ -88,7 +89,9 @@ public final class EntryCache {
 
         @Override
         public LogEntryProto load(LogSegment.LogRecord record) throws IOException {
-            var entry = LogEntryProto.parseFrom(files.read(segment.getFile().toPath(), record.getOffset()));
+            var entry =
+                    LogEntryProto.parseFrom(
+                            files.read(segment.getFile().toPath(), record.getOffset()));
             if (!TermIndex.valueOf(entry).equals(record.getTermIndex())) {
                 throw new IOException(segment + " has no entry " + record.getTermIndex());
             }

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import org.apache.ratis.server.impl.RatisInternals;
-import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.util.function.CheckedBiFunction;
 
 /// Writes the open segment, with zeros ahead only of small entries.
@@ -45,14 +44,16 @@ public final class SegmentChannel extends BufferedWriteChannel {
         var file = (FileChannel) RatisInternals.FILE_CHANNEL.get(plain);
         var buffer = (ByteBuffer) RatisInternals.FILE_BUFFER.get(plain);
         try {
-            RatisInternals.SEGMENT_FILE.set(segment, new SegmentChannel(plain.toString(), file, buffer));
+            RatisInternals.SEGMENT_FILE.set(
+                    segment, new SegmentChannel(plain.toString(), file, buffer));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
     @Override
-    void preallocateIfNecessary(long bytes, CheckedBiFunction<FileChannel, Long, Long, IOException> preallocate) {
+    void preallocateIfNecessary(
+            long bytes, CheckedBiFunction<FileChannel, Long, Long, IOException> preallocate) {
         // Decided when the size of the whole write is known.
     }
 
