@@ -121,8 +121,11 @@ public final class CostRun {
             throws IOException, InterruptedException {
         // A first scrape has code compiled, which is not to count.
         var _ = scrape();
-        Runnable untimed = () -> { var _ = put.getAsLong(); };
-repeat(puts / 2, untimed);
+        Runnable untimed =
+                () -> {
+                    var _ = put.getAsLong();
+                };
+        repeat(puts / 2, untimed);
         var threads = new MemberThreads(cluster.processIds());
         var slow = new SlowPuts(threads::runNanos, segmentsVersion());
         var before = ClusterCounters.read(cluster, threads, scrape(), directory);
