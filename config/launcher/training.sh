@@ -45,7 +45,7 @@ train() {
 }
 
 # start_members_in_training CACHE: a cluster of three with TLS, whose first member makes the cache
-# and also takes clients without TLS. That one waits for each compilation, so elections are slow.
+# and also takes clients without TLS. That one waits for each compilation, hence the long election timeout.
 # Sets `pids`, and the line by which that member says that it is `ready`.
 start_members_in_training() {
   local i url listen peer keys=$directory/keys cluster=()

@@ -24,8 +24,8 @@ final class RandomKvRequests {
     private static final int GROUPS = 4;
     private static final int KEYS_IN_GROUP = 5;
 
-    /// Above 4 KiB, because storage format 2 keeps such values in a separate table.
-    private static final int LARGE_VALUE_BYTES = 5000;
+    /// Such values have a table of their own in the state, and no zeros ahead in the log.
+    private static final int LARGE_VALUE_BYTES = 17_000;
 
     private static final int VALUES_FOR_ONE_LARGE = 50;
     private static final int MAX_REVISIONS_BACK = 500;
