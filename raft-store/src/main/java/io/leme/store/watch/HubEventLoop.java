@@ -6,10 +6,9 @@ import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -36,11 +35,12 @@ public final class HubEventLoop implements AutoCloseable {
     private static final int SMALL_ROUND_REVISIONS = 16;
     private static final int SMALL_ROUND_BYTES = 256 << 10;
 
-    /// Entries are removed only under `turn`.
-    private final Queue<Entry> queue = new ConcurrentLinkedQueue<>();
+    private final LinkedBlockingQueue<Entry> queue = new LinkedBlockingQueue<>();
+
+    /// The entries in the queue, and one that the thread has taken before it has the turn.
+    private final AtomicInteger pending = new AtomicInteger();
 
     private final ReentrantLock turn = new ReentrantLock();
-    private final Semaphore arrivals = new Semaphore(0);
     private final AtomicLong queuedBytes = new AtomicLong();
     private final AtomicBoolean overflowed = new AtomicBoolean();
     private final Consumer<List<RevisionEvents>> deliver;
@@ -87,8 +87,8 @@ public final class HubEventLoop implements AutoCloseable {
     }
 
     private void add(Entry entry) {
+        pending.incrementAndGet();
         queue.add(entry);
-        arrivals.release();
     }
 
     /// Delivers on this thread, if the revisions are few and nothing has to come before them.
@@ -101,7 +101,7 @@ public final class HubEventLoop implements AutoCloseable {
             return false;
         }
         try {
-            if (closed || !queue.isEmpty()) {
+            if (closed || pending.get() > 0) {
                 return false;
             }
             deliver.accept(revisions);
@@ -140,11 +140,10 @@ public final class HubEventLoop implements AutoCloseable {
     private void work() {
         try {
             while (!closed) {
-                arrivals.acquire();
-                var _ = arrivals.drainPermits();
+                Entry first = queue.take();
                 turn.lock();
                 try {
-                    performQueued();
+                    perform(first);
                 } finally {
                     turn.unlock();
                 }
@@ -158,11 +157,12 @@ public final class HubEventLoop implements AutoCloseable {
         }
     }
 
-    private void performQueued() {
-        @Nullable Entry entry = queue.poll();
+    private void perform(Entry first) {
+        @Nullable Entry entry = first;
         List<RevisionEvents> round = new ArrayList<>();
         int tasks = 0;
         while (entry != null) {
+            pending.decrementAndGet();
             switch (entry) {
                 case Entry.Changed changed -> {
                     queuedBytes.addAndGet(-changed.bytes);

@@ -5,9 +5,23 @@ import java.util.List;
 
 /// A client that writes down what it is sent, and can stop reading.
 final class RecordingSink implements WatchSink {
+    private final boolean quick;
     private final List<WatchMessage> received = new ArrayList<>();
     private volatile boolean ready = true;
     private int asked;
+
+    RecordingSink() {
+        this(false);
+    }
+
+    RecordingSink(boolean quick) {
+        this.quick = quick;
+    }
+
+    @Override
+    public boolean isQuick() {
+        return quick;
+    }
 
     @Override
     public boolean isReady() {

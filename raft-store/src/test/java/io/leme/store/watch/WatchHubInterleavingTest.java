@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The apply thread, a client and the hub's own thread meet in the watch hub. Each revision has one
-/// event, which the one watcher selects.
+/// event, which the one watcher selects. The apply thread delivers it whenever the hub is idle.
 @Tag("interleavings")
 final class WatchHubInterleavingTest {
     private static final long NOW = 0;
@@ -68,7 +68,7 @@ final class WatchHubInterleavingTest {
     /// all that has come meanwhile.
     private static final class Watched {
         private final ScriptedStore store = new ScriptedStore();
-        private final RecordingSink client = new RecordingSink();
+        private final RecordingSink client = new RecordingSink(true);
         private final WatchHub hub =
                 new WatchHub(store, new TextEvents(), Runnable::run, 0, this::failed);
         private final HubWatchStream stream = hub.open(client);
