@@ -95,7 +95,7 @@ public final class Bytes implements Comparable<Bytes> {
     }
 
     public ByteBuffer toBuffer() {
-        return ByteBuffer.wrap(unsafeArray()).asReadOnlyBuffer();
+        return unsafeBuffer().slice().asReadOnlyBuffer();
     }
 
     public void putTo(ByteBuffer target) {
@@ -113,12 +113,25 @@ public final class Bytes implements Comparable<Bytes> {
 
     @Override
     public int compareTo(Bytes other) {
-        return Arrays.compareUnsigned(unsafeArray(), other.unsafeArray());
+        return Arrays.compareUnsigned(
+                array,
+                offset,
+                offset + length,
+                other.array,
+                other.offset,
+                other.offset + other.length);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Bytes that && Arrays.equals(unsafeArray(), that.unsafeArray());
+        return other instanceof Bytes that
+                && Arrays.equals(
+                        array,
+                        offset,
+                        offset + length,
+                        that.array,
+                        that.offset,
+                        that.offset + that.length);
     }
 
     @Override

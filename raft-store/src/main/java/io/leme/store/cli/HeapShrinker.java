@@ -1,5 +1,7 @@
 package io.leme.store.cli;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 
 /// Decides when the heap that a peak has left goes back to the system. The serial and the parallel
@@ -7,6 +9,8 @@ import java.util.function.LongSupplier;
 /// the process, so it is done once for each peak, when the process has been nearly idle for a
 /// while.
 final class HeapShrinker {
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final long QUIET_MILLIS = 15_000;
 
     private static final long WORTHWHILE_BYTES = 48L << 20;
@@ -29,7 +33,20 @@ final class HeapShrinker {
 
     static HeapShrinker ofProcess(double quietLoad) {
         return new HeapShrinker(
-                quietLoad, Runtime.getRuntime()::totalMemory, () -> FullCollection.run(0, 30));
+                quietLoad, Runtime.getRuntime()::totalMemory, HeapShrinker::collect);
+    }
+
+    /// Leaves at most 30 % of the old generation free. The JVM refuses a minimum above the maximum,
+    /// hence the order.
+    private static void collect() {
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String min = jvm.getVMOption(MIN_FREE).getValue();
+        String max = jvm.getVMOption(MAX_FREE).getValue();
+        jvm.setVMOption(MIN_FREE, "0");
+        jvm.setVMOption(MAX_FREE, "30");
+        System.gc();
+        jvm.setVMOption(MAX_FREE, max);
+        jvm.setVMOption(MIN_FREE, min);
     }
 
     /// Takes the processor time of the process so far.

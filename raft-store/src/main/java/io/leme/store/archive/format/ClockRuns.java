@@ -12,7 +12,7 @@ public final class ClockRuns {
     /// Bounds the size of a head.
     static final int MAX_RUNS = 512;
 
-    /// A longer silence may as well be a start with a wrong clock.
+    /// A longer time without entries can't be told from a start with a wrong clock.
     private static final long MAX_PAUSE_MILLIS = Duration.ofMinutes(15).toMillis();
 
     private final List<ClockRun> runs;
@@ -69,7 +69,7 @@ public final class ClockRuns {
         }
     }
 
-    /// Joins the runs around the oldest pause. If there is none, the oldest times are given up.
+    /// Joins the runs around the oldest pause. If there is none, the oldest run is dropped.
     private void shorten() {
         for (int i = 1; i < runs.size() / 2; i++) {
             if (isAfterPause(runs, i)) {

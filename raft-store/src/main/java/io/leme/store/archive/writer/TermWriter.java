@@ -26,10 +26,10 @@ import org.slf4j.LoggerFactory;
 final class TermWriter {
     private static final Logger LOG = LoggerFactory.getLogger(TermWriter.class);
 
-    /// A timeline that has vanished is awaited for so long, before another takes the writes.
+    /// How long to wait for a timeline that is missing from the bucket, before a new one begins.
     private static final long PATIENCE_MILLIS = 30_000;
 
-    /// For so long after that, the log keeps what the vanished timeline lacks.
+    /// How much longer the log keeps the entries that the missing timeline lacks.
     private static final Duration RETURN = Duration.ofHours(1);
 
     private final ArchiveAccess archive;

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the oldest segments open during a purge. The system frees a file when its last user closes
-/// it, which takes milliseconds for each, and would otherwise be the thread that writes the log.
+/// Keeps the oldest segments open during a purge. Freeing a file takes milliseconds, and is done by
+/// the thread that closes it last. That must not be the one that writes the log.
 public final class PurgedFiles {
     private static final Logger LOG = LoggerFactory.getLogger(PurgedFiles.class);
     private static final int MAX_FILES = 64;

@@ -32,9 +32,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Tests: `LostConnectionsTest`, `CheckpointTest`, `ReplicationTest`.
 public final class InlineLogAppender extends LogAppenderBase {
-    /// Entries that a follower may be behind and still be served by any thread: these are in
-    /// memory.
-    private static final long MAX_ENTRIES_BEHIND = EntryCache.MAX_KEPT_ENTRIES;
+    /// Entries that a follower may be behind and still be served by any thread.
+    private static final long MAX_ENTRIES_BEHIND = 64;
 
     /// Messages that a thread other than the appender's own sends in one go.
     private static final int MAX_MESSAGES = 4;
@@ -306,6 +305,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         return !uninstalled.isLikely()
                 && next > getRaftLog().getStartIndex()
                 && getRaftLog().getNextIndex() - next <= MAX_ENTRIES_BEHIND
+                && EntryCache.contains(getRaftLog(), next)
                 && !getLeaderState().isFollowerBootstrapping(follower);
     }
 

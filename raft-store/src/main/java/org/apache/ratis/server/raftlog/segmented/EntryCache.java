@@ -26,7 +26,7 @@ public final class EntryCache {
     private static final int ENTRY_BYTES = 512;
 
     /// A follower that lacks more applied entries is served from the files.
-    public static final int MAX_KEPT_ENTRIES = 64;
+    private static final int MAX_KEPT_ENTRIES = 64;
 
     private final RaftServer.Division division;
     private final EntryReader files;
@@ -43,6 +43,15 @@ public final class EntryCache {
     public EntryCache(RaftServer.Division division, EntryReader files) {
         this.division = division;
         this.files = files;
+    }
+
+    /// Whether an entry can be read without the disk. May be called by any thread.
+    public static boolean contains(RaftLog log, long index) {
+        LogSegment segment = ((SegmentedRaftLog) log).getRaftLogCache().getSegment(index);
+        LogSegment.LogRecord record = segment == null ? null : segment.getLogRecord(index);
+        return segment != null
+                && record != null
+                && segment.getEntryFromCache(record.getTermIndex()) != null;
     }
 
     public void applied(long index, int bytes) {

@@ -48,7 +48,6 @@ final class EntryCacheTest {
     }
 
     private static boolean isCached(Cluster.Node member, long index) {
-        LogSegment segment = segmentOf(member, index);
-        return segment.getEntryFromCache(segment.getLogRecord(index).getTermIndex()) != null;
+        return EntryCache.contains(member.division().getRaftLog(), index);
     }
 }
