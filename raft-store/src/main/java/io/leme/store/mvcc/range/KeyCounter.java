@@ -31,17 +31,14 @@ public final class KeyCounter {
 
     private final int maxKeys;
     private Bytes[] firstKeys;
-    private int[] counts;
-
-    /// Whether a [KeyHistogram] shares `counts`, which must then be copied before they change.
-    private boolean shared;
+    private BucketCounts counts;
 
     private final Set<Bytes> changed = new HashSet<>();
 
     private KeyCounter(int maxKeys, Bytes[] firstKeys, int[] counts) {
         this.maxKeys = maxKeys;
         this.firstKeys = firstKeys;
-        this.counts = counts;
+        this.counts = BucketCounts.of(counts);
     }
 
     /// Reads the counts from `rows`. If there are none, counts all keys once.
@@ -86,8 +83,7 @@ public final class KeyCounter {
 
     /// A histogram of the current counts.
     public KeyHistogram histogram() {
-        shared = true;
-        return new KeyHistogram(firstKeys, counts);
+        return new KeyHistogram(firstKeys, counts.copy());
     }
 
     public void created(Bytes key) {
@@ -100,7 +96,7 @@ public final class KeyCounter {
 
     private void add(Bytes key, int difference) {
         int bucket = KeyHistogram.bucketOf(firstKeys, key);
-        writableCounts()[bucket] += difference;
+        counts.add(bucket, difference);
         changed.add(firstKeys[bucket]);
     }
 
@@ -109,11 +105,11 @@ public final class KeyCounter {
     public void writeCounts(IndexedBatch rows) {
         for (Bytes first : changed) {
             int bucket = Arrays.binarySearch(firstKeys, first);
-            if (counts[bucket] > maxKeys) {
+            if (counts.get(bucket) > maxKeys) {
                 split(bucket, rows);
             } else if (bucket > 0
-                    && counts[bucket] < maxKeys / 8
-                    && counts[bucket] + counts[bucket - 1] <= maxKeys / 2) {
+                    && counts.get(bucket) < maxKeys / 8
+                    && counts.get(bucket) + counts.get(bucket - 1) <= maxKeys / 2) {
                 join(bucket, rows);
             } else {
                 write(bucket, rows);
@@ -123,46 +119,27 @@ public final class KeyCounter {
     }
 
     private void split(int bucket, IndexedBatch rows) {
-        int lower = counts[bucket] / 2;
+        int lower = counts.get(bucket) / 2;
         Bytes middle = keyAt(lower, firstKeys[bucket], rows);
-        int upper = counts[bucket] - lower;
+        int upper = counts.get(bucket) - lower;
         firstKeys = inserted(firstKeys, bucket + 1, middle);
-        int[] split = new int[firstKeys.length];
-        System.arraycopy(counts, 0, split, 0, bucket);
-        split[bucket] = lower;
-        split[bucket + 1] = upper;
-        System.arraycopy(counts, bucket + 1, split, bucket + 2, counts.length - bucket - 1);
-        counts = split;
-        shared = false;
+        counts = counts.replaced(bucket, bucket + 1, lower, upper);
         write(bucket, rows);
         write(bucket + 1, rows);
     }
 
     private void join(int bucket, IndexedBatch rows) {
         rows.delete(Table.META, rowKey(firstKeys[bucket]));
-        int joined = counts[bucket] + counts[bucket - 1];
+        int joined = counts.get(bucket) + counts.get(bucket - 1);
         firstKeys = removed(firstKeys, bucket);
-        int[] left = new int[firstKeys.length];
-        System.arraycopy(counts, 0, left, 0, bucket);
-        System.arraycopy(counts, bucket + 1, left, bucket, left.length - bucket);
-        left[bucket - 1] = joined;
-        counts = left;
-        shared = false;
+        counts = counts.replaced(bucket - 1, bucket + 1, joined);
         write(bucket - 1, rows);
     }
 
     private void write(int bucket, IndexedBatch rows) {
         var row = new ArrayOutput(4);
-        row.varint(counts[bucket]);
+        row.varint(counts.get(bucket));
         rows.put(Table.META, rowKey(firstKeys[bucket]), row.toBytes());
-    }
-
-    private int[] writableCounts() {
-        if (shared) {
-            counts = counts.clone();
-            shared = false;
-        }
-        return counts;
     }
 
     private static Bytes keyAt(int index, Bytes from, Reader rows) {

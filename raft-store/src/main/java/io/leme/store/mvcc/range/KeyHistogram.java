@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
 /// the empty key, so every key belongs to exactly one bucket.
 public final class KeyHistogram {
     /// A single bucket, so that every count scans the range.
-    static final KeyHistogram NONE = new KeyHistogram(new Bytes[] {Bytes.EMPTY}, new int[1]);
+    static final KeyHistogram NONE =
+            new KeyHistogram(new Bytes[] {Bytes.EMPTY}, BucketCounts.of(0));
 
     private final Bytes[] firstKeys;
-    private final int[] counts;
+    private final BucketCounts counts;
 
-    /// Takes ownership of both arrays, which have the same length. `firstKeys` is ascending and
+    /// Takes ownership of both arguments, which have the same length. `firstKeys` is ascending and
     /// begins with the empty key.
-    KeyHistogram(Bytes[] firstKeys, int[] counts) {
+    KeyHistogram(Bytes[] firstKeys, BucketCounts counts) {
         this.firstKeys = firstKeys;
         this.counts = counts;
     }
@@ -42,7 +43,7 @@ public final class KeyHistogram {
 
         long count = scan(range.from(), firstKey(head + 1), rows);
         for (int i = head + 1; i < tail; i++) {
-            count += counts[i];
+            count += counts.get(i);
         }
         return tail == firstKeys.length ? count : count + scan(firstKeys[tail], until, rows);
     }

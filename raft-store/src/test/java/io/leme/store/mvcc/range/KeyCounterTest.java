@@ -64,7 +64,9 @@ class KeyCounterTest {
 
     @Test
     void aHistogramStaysAsItWas() {
-        entry(20, 0);
+        for (int i = 0; i < 100; i++) {
+            entry(20, 0);
+        }
         KeyHistogram before = counter.histogram();
         try (var then = backend.snapshot()) {
             int size = naive.size();
