@@ -45,6 +45,12 @@ public final class DataDirectoryOptions {
             description = "Make the store of `leme up --data-dir DIR`, in place of these five.")
     private @Nullable Path upDirectory;
 
+    @Option(
+            names = "--max-storage-format",
+            paramLabel = "N",
+            description = "Highest format to convert a database of etcd to; 0 is the latest.")
+    private @Nullable String maxFormat;
+
     /// Returns a builder of the data directory.
     public DataDirectoryBuilder directory() throws IOException {
         StoreSettings settings = settings();
@@ -74,6 +80,7 @@ public final class DataDirectoryOptions {
                 new ArrayList<>(
                         upDirectory == null ? List.of("--name=" + name) : flagsOfUp(upDirectory));
         add(flags, "data-dir", dataDirectory);
+        add(flags, "max-storage-format", maxFormat);
         add(flags, "initial-cluster", initialCluster);
         add(flags, "initial-cluster-token", token);
         add(flags, "initial-advertise-peer-urls", peerUrls);

@@ -43,6 +43,12 @@ public final class DataDirectoryBuilder {
     public interface Source {
         /// Writes a state to `directory`, which exists and is empty.
         void fill(Path directory) throws IOException;
+
+        /// The same source, which converts to no later [StateFormat] than this. One that converts
+        /// nothing keeps its format.
+        default Source upToFormat(int format) {
+            return this;
+        }
     }
 
     /// @param settings the member that the directory is for, and its path
@@ -119,7 +125,7 @@ public final class DataDirectoryBuilder {
             throws IOException {
         Path state = new StateDirectory(root.resolve(STATE)).current();
         DurableFiles.createDirectories(state);
-        source.fill(state);
+        source.upToFormat(settings.member().maintenance().maxFormat()).fill(state);
         return initialize(state, restore);
     }
 

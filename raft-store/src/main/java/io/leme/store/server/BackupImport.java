@@ -86,7 +86,8 @@ public final class BackupImport {
                         log -> RatisNode.createEmpty(RatisSettingsFactory.of(settings, log)))
                 .build(
                         directory -> {
-                            content.fill(directory);
+                            content.upToFormat(settings.member().maintenance().maxFormat())
+                                    .fill(directory);
                             removeUsersAndAlarms(directory);
                         },
                         StateRestore.DEFAULT);

@@ -91,6 +91,7 @@ public final class RestoreCommand implements Callable<Integer> {
         rules.exclude("--prefix", "--up-data-dir", "--bump-revision", "--mark-compacted");
         rules.exclude(
                 "--prefix",
+                "--max-storage-format",
                 "--name",
                 "--data-dir",
                 "--initial-cluster",

@@ -8,20 +8,24 @@ import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.mvcc.revision.ValueTable;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
 
 /// Imports versions from another store, and keeps their revisions. They must arrive in the order of
 /// their revisions. At or below the compact revision the versions that are already compacted may be
-/// missing. The rows are of format 1, as those of each new state.
+/// missing. The first large value raises the state to format 2, if that is allowed.
 public final class KeyImporter {
     private final IndexedBatch rows;
     private final KeyReader keys;
     private final LeaseTable leases;
     private final long compacted;
+    private final int maxFormat;
 
     /// @param compacted the compact revision; negative when there is none
-    public KeyImporter(IndexedBatch rows, long compacted) {
+    public KeyImporter(IndexedBatch rows, long compacted, int maxFormat) {
+        this.maxFormat = maxFormat;
         this.rows = rows;
         this.keys = new KeyReader(rows);
         this.leases = new LeaseTable(rows);
@@ -31,6 +35,9 @@ public final class KeyImporter {
     /// Imports a version of a key, and attaches the key to its lease if that exists.
     public void put(VersionedKeyValue kv, long sub) {
         supersede(kv.key(), kv.modRevision());
+        if (maxFormat >= StateFormat.SEPARATE_VALUES && ValueTable.isLarge(kv.value())) {
+            StateFormat.raise(rows, StateFormat.SEPARATE_VALUES);
+        }
         var version =
                 new StoredVersion(
                         kv.modRevision(),
@@ -38,7 +45,7 @@ public final class KeyImporter {
                         kv.createRevision(),
                         kv.version(),
                         kv.lease(),
-                        kv.value());
+                        ValueTable.store(rows, kv.modRevision(), sub, kv.value()));
         rows.put(Table.LIVE, kv.key(), version.toRow());
         if (kv.lease() != 0 && leases.exists(kv.lease())) {
             leases.attach(kv.lease(), kv.key());
@@ -67,6 +74,7 @@ public final class KeyImporter {
         if (current == null) {
             return;
         }
+        ValueTable.release(rows, current, revision);
         if (current.lease() != 0) {
             leases.detach(current.lease(), key);
         }

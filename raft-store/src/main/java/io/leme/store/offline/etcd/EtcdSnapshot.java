@@ -22,6 +22,7 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.StateFormat;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
@@ -40,14 +41,20 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
     private final boolean hasChecksum;
     private final BackendFactory backends;
     private final boolean keepsAlarms;
+    private final int maxFormat;
 
     /// @param hasChecksum false for a file without a checksum, such as a copy of `member/snap/db`
     public EtcdSnapshot(SnapshotFile file, boolean hasChecksum, BackendFactory backends) {
-        this(file, hasChecksum, backends, true);
+        this(file, hasChecksum, backends, true, StateFormat.LATEST);
     }
 
     private EtcdSnapshot(
-            SnapshotFile file, boolean hasChecksum, BackendFactory backends, boolean keepsAlarms) {
+            SnapshotFile file,
+            boolean hasChecksum,
+            BackendFactory backends,
+            boolean keepsAlarms,
+            int maxFormat) {
+        this.maxFormat = maxFormat;
         this.file = file;
         this.hasChecksum = hasChecksum;
         this.backends = backends;
@@ -56,7 +63,12 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
 
     /// The same snapshot, whose alarms are left out.
     public EtcdSnapshot withoutAlarms() {
-        return new EtcdSnapshot(file, hasChecksum, backends, false);
+        return new EtcdSnapshot(file, hasChecksum, backends, false, maxFormat);
+    }
+
+    @Override
+    public EtcdSnapshot upToFormat(int format) {
+        return new EtcdSnapshot(file, hasChecksum, backends, keepsAlarms, format);
     }
 
     @Override
@@ -68,7 +80,7 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
             long compactRevision = compactRevision(database.root());
             copyLeases(database.root(), state);
             long revision =
-                    new KeyBucketImporter(state, compactRevision, Ticker.SYSTEM)
+                    new KeyBucketImporter(state, compactRevision, maxFormat, Ticker.SYSTEM)
                             .copy(database.root());
             copyAuth(database.root(), state);
             if (keepsAlarms) {

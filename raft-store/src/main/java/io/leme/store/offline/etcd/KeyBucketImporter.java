@@ -28,6 +28,7 @@ final class KeyBucketImporter {
     private final Ticker ticker;
     private final Backend state;
     private final long compacted;
+    private final int maxFormat;
     private Batch batch;
     private IndexedBatch rows;
     private KeyImporter target;
@@ -37,14 +38,15 @@ final class KeyBucketImporter {
     private long reportedNanos;
     private long revision = StatePosition.FRESH.revision();
 
-    KeyBucketImporter(Backend state, long compacted, Ticker ticker) {
+    KeyBucketImporter(Backend state, long compacted, int maxFormat, Ticker ticker) {
+        this.maxFormat = maxFormat;
         this.ticker = ticker;
         reportedNanos = ticker.nanos();
         this.state = state;
         this.compacted = compacted;
         this.batch = state.newBatch();
         this.rows = new IndexedBatch(state, batch);
-        this.target = new KeyImporter(rows, compacted);
+        this.target = new KeyImporter(rows, compacted, maxFormat);
     }
 
     /// @return the last revision, or 1 if there is none
@@ -90,7 +92,7 @@ final class KeyBucketImporter {
         state.write(batch);
         batch = state.newBatch();
         rows = new IndexedBatch(state, batch);
-        target = new KeyImporter(rows, compacted);
+        target = new KeyImporter(rows, compacted, maxFormat);
         batchRows = 0;
         batchBytes = 0;
         if (ticker.nanos() - reportedNanos > PROGRESS_NANOS) {

@@ -22,6 +22,8 @@ import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.bolt.BoltFile;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
+import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Table;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.foreign.Arena;
@@ -34,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A state that is written as etcd's database and read again is the same state.
 class EtcdExportTest {
@@ -126,6 +130,34 @@ class EtcdExportTest {
         state.apply(new Compact(4));
 
         comesBack();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 5000, 1, 0", "4, 100, 1, 0", "4, 5000, 2, 2"})
+    void largeValuesAreImportedOnceIfTheFormatIsAllowed(
+            int allowed, int bytes, long format, int separate) throws IOException {
+        for (String key : List.of("a", "b", "a", "c")) {
+            state.apply(put(key, key.repeat(bytes)));
+        }
+        state.apply(delete("c", ""));
+        Path root = directory.resolve("imported");
+        new EtcdSnapshot(new SnapshotFile(comesBack()), false, BACKENDS)
+                .upToFormat(allowed)
+                .fill(root.resolve("current"));
+        try (var imported = new StateUnderTest(root, BACKENDS)) {
+            imported.apply(new Compact(imported.applier().revision()));
+            imported.applier().compactionCompleted().join();
+            assertThat(imported.applier().format()).isEqualTo(format);
+        }
+
+        int left = 0;
+        try (Backend rows = BACKENDS.open(root.resolve("current"));
+                Cursor values = rows.cursor(Table.VALUES, Bytes.EMPTY, null)) {
+            while (values.next()) {
+                left++;
+            }
+        }
+        assertThat(left).as("values after the compaction").isEqualTo(separate);
     }
 
     @Test
