@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// run, and they write no faster than it is watched. They resume when the free space has doubled,
 /// or after a minute.
 ///
-/// Threads: one of its own; the methods may be called by any.
+/// Threads: one of its own, which also runs [HistoryCompression]; the methods may be called by any.
 final class CompactionGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionGuard.class);
 
@@ -42,6 +42,7 @@ final class CompactionGuard implements AutoCloseable {
     private final RocksDB database;
     private final ColumnFamilies families;
     private final RateLimiter rate;
+    private final HistoryCompression compression;
     private final Path directory;
     private final Thread thread;
 
@@ -68,6 +69,7 @@ final class CompactionGuard implements AutoCloseable {
         this.families = families;
         this.rate = options.writeRate();
         this.directory = directory;
+        compression = new HistoryCompression(database, families, HistoryCompression.LONG_BYTES);
         if (!options.compactsAtOpen()) {
             pause();
             freeAtPauseBytes = 0;
@@ -112,6 +114,7 @@ final class CompactionGuard implements AutoCloseable {
         if (closed) {
             return false;
         }
+        compression.check();
         FreeSpace space = FreeSpace.of(directory);
         long free = space.freeBytes();
         ample = free > AMPLE_BYTES && !paused;
