@@ -20,4 +20,8 @@
   <allow pkg="io.netty"/>
   <allow pkg="com.google.protobuf"/>
   <allow pkg="ch.qos.logback"/>
+
+  <subpackage name="micro">
+    <allow pkg="org.apache.ratis"/>
+  </subpackage>
 </import-control>

@@ -12,6 +12,8 @@ import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Removes the versions and events from disk that a compaction has hidden, in bounded steps.
@@ -67,7 +69,11 @@ final class CompactionSweep {
         }
 
         Batch batch = backend.newBatch();
-        Bytes next = removePast(from, end, batch);
+        List<Bytes> superseded = new ArrayList<>();
+        Bytes next = findSuperseded(from, end, superseded);
+        // In order, because the engine then finds the place of each from that of the last.
+        superseded.stream().sorted().forEach(row -> batch.delete(Table.PAST, row));
+        stats.removed(superseded.size());
         if (next == null) {
             batch.deleteRange(Table.REVISIONS, EventRow.firstOf(0), EventRow.firstOf(target));
         }
@@ -97,10 +103,10 @@ final class CompactionSweep {
         return removed > 0;
     }
 
-    /// Removes the versions that the events from `from` (inclusive) to `end` superseded. An event
+    /// Finds the versions that the events from `from` (inclusive) to `end` superseded. An event
     /// that created its key superseded none. Returns the first event that was not scanned, or null
     /// if all were.
-    private @Nullable Bytes removePast(Bytes from, Bytes end, Batch batch) {
+    private @Nullable Bytes findSuperseded(Bytes from, Bytes end, List<Bytes> rows) {
         try (Cursor events = backend.cursor(Table.REVISIONS, from, end)) {
             for (int scanned = 0; events.next(); scanned++) {
                 Bytes row = events.key();
@@ -111,8 +117,7 @@ final class CompactionSweep {
                 if (!EventRow.createsKey(event)) {
                     Bytes key = EventRow.keyOf(event);
                     long revision = EventRow.revisionOf(row);
-                    batch.delete(Table.PAST, new PastKey(key, revision).toRow());
-                    stats.removed(1);
+                    rows.add(new PastKey(key, revision).toRow());
                 }
             }
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// sweep's thread.
 public final class CompactionSweeper implements AutoCloseable {
     private static final int ROWS_PER_STEP = 1_000;
-    private static final long PAUSE_MILLIS = 5;
+    private static final long PAUSE_MILLIS = 1;
 
     private final Backend backend;
     private final CompactionStats stats;

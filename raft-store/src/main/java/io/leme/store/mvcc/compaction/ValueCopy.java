@@ -3,6 +3,7 @@ package io.leme.store.mvcc.compaction;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
@@ -12,7 +13,9 @@ import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +39,18 @@ final class ValueCopy {
     /// An event that is removed takes a seek, which costs about so many of the others' lookups.
     private static final int LOOKUPS_PER_SEEK = 4;
 
+    private static final long MAX_DONE_BYTES = StoreBudget.ofHeap().cacheBytes() / 8;
+    private static final int KEY_OVERHEAD_BYTES = 80;
+
     private final Backend backend;
     private final int maxRows;
+
+    /// Keys whose first event after `doneTarget` is done. Only that one can have superseded an
+    /// older version.
+    private final Set<Bytes> done = new HashSet<>();
+
+    private long doneBytes;
+    private long doneTarget;
 
     /// The events that still have to be scanned for one compact revision.
     ///
@@ -115,13 +128,28 @@ final class ValueCopy {
                 if (scanned == maxRows || bytes > MAX_BYTES) {
                     return event;
                 }
-                Bytes key = EventRow.keyOf(events.value());
+                ByteBuffer eventRow = events.value();
+                Bytes key = EventRow.keyOf(eventRow);
+                if (!mayBeFirst(key, target) || EventRow.createsKey(eventRow)) {
+                    continue;
+                }
                 Bytes pastKey = new PastKey(key, EventRow.revisionOf(event)).toRow();
                 Bytes row = backend.get(Table.PAST, pastKey);
                 bytes += row == null ? 0 : copy(pastKey, row.toBuffer(), target, batch);
             }
         }
         return remaining.end;
+    }
+
+    private boolean mayBeFirst(Bytes key, long target) {
+        if (target != doneTarget || doneBytes > MAX_DONE_BYTES) {
+            done.clear();
+            doneBytes = 0;
+            doneTarget = target;
+        }
+        boolean added = done.add(key);
+        doneBytes += added ? KEY_OVERHEAD_BYTES + key.length() : 0;
+        return added;
     }
 
     /// If the batch gets full, the next step scans the same events and finds fewer values to copy.

@@ -108,7 +108,11 @@ final class RocksOptions implements AutoCloseable {
         past = history(settings, BLOCK_BYTES);
         values = values(settings);
         write = new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true);
-        backgroundWrite = new WriteOptions().setDisableWAL(true).setLowPri(true);
+        backgroundWrite =
+                new WriteOptions()
+                        .setDisableWAL(true)
+                        .setLowPri(true)
+                        .setMemtableInsertHintPerBatch(true);
     }
 
     private DBOptions database(RocksSettings settings) {
