@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// that are written repeatedly are not read from storage each time. Bounded by bytes.
 ///
 /// Large rows have a small cache of their own, which they enter only when they are read, because
-/// looking one up costs little compared with replicating it.
+/// looking one up costs little compared with replicating it. A write updates a row that is there.
 ///
 /// Separate values are not cached. Those that [ReadAhead] has read are kept for one entry.
 ///
@@ -91,9 +91,11 @@ public final class LatestVersionCache {
     /// Called when the row of a key is written.
     public void put(Bytes key, Bytes row) {
         forgetValue(key);
-        large.remove(key);
         if (row.length() <= MAX_SMALL_ROW_BYTES) {
+            large.remove(key);
             small.put(key, row);
+        } else if (large.get(key) != null) {
+            large.put(key, row);
         } else {
             small.remove(key);
         }

@@ -3,6 +3,8 @@ package io.leme.store.mvcc.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.mvcc.revision.StoredVersion;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LatestVersionCacheTest {
@@ -20,9 +22,11 @@ class LatestVersionCacheTest {
         assertThat(cache.contains(KEY, false)).isFalse();
 
         cache.loaded(KEY, LARGE);
-        assertThat(cache.contains(KEY, false)).isTrue();
-        cache.put(KEY, LARGE);
-        assertThat(cache.contains(KEY, false)).isFalse();
+        for (Bytes value : List.of(LARGE, LARGE.successor(), KEY)) {
+            var next = new StoredVersion(2, 0, 1, 2, 0, value);
+            cache.put(KEY, next.toRow());
+            assertThat(cache.get(KEY, null)).isEqualTo(next);
+        }
     }
 
     @Test
