@@ -281,6 +281,7 @@ public final class StoreServer implements AutoCloseable {
                                         threads.answers,
                                         threads.timers)));
         node.leadership().addListener(proposals);
+        node.setWatched(() -> hub.counts().streams() > 0);
         events.join(proposals);
         return proposals;
     }

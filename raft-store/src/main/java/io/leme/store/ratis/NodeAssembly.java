@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.impl.EntrySizeLimits;
@@ -66,6 +67,8 @@ final class NodeAssembly {
     final RatisReadIndex readIndex;
     final RatisMembership membership;
     final RatisVoter voter;
+
+    volatile BooleanSupplier hasWatchers = () -> true;
 
     private final RatisSettings settings;
     private final RaftThreads threads;
@@ -103,8 +106,9 @@ final class NodeAssembly {
         Duration electionTimeout = Duration.ofMillis(settings.timing().electionMillis());
         clock = new RaftClock(electionTicker, tickLength(), this::afterReading);
         timeout = new ElectionTimeout(ticker, electionTimeout);
-        service = new PeerService(settings.cluster());
-        channels = new PeerChannels(settings, threads.messages(), traffic, state::origin);
+
+        channels = new PeerChannels(settings, threads.calling(), traffic, state::origin);
+        service = new PeerService(settings.cluster(), channels.demand());
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
         observer = newObserver(traffic, electionTimeout);
         applied = new AppliedIndex(state.applied(), threads.completions());
@@ -123,7 +127,7 @@ final class NodeAssembly {
                                 settings, retention, LogInspection.entryBound(settings.segments())),
                         bridge,
                         observer,
-                        new RatisServer.Transport(service, channels),
+                        new RatisServer.Transport(service, threads.serving(), channels),
                         supervisor);
         bridge.connect(server.division(), checkpoints);
         voter = new RatisVoter(history, server.division());
@@ -217,7 +221,7 @@ final class NodeAssembly {
         if (memberCount() == 1) {
             task.run();
         } else {
-            var _ = threads.messages().execute(task);
+            threads.afterReading(task);
         }
     }
 
@@ -281,6 +285,7 @@ final class NodeAssembly {
 
     private void checkCallers() {
         channels.check();
+        channels.demand().check(hasWatchers.getAsBoolean());
         leadership.refresh();
         readIndex.expire();
         activity.check();

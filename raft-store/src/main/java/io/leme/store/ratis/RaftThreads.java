@@ -11,13 +11,17 @@ import java.util.concurrent.TimeUnit;
 
 /// The threads of a member's log, besides Ratis' own.
 ///
-/// @param messages reads the messages of other members
+/// @param calling has the connections that this member has dialled
+/// @param serving has those that it has accepted. With enough processors it is another thread, so
+///   that heartbeats and a checkpoint share none: the leader dials for the one, and a follower for
+///   the other.
 /// @param ticks the periodic checks of the leadership: nothing that clients wait for delays them
 /// @param timer retries and events: short tasks only
 /// @param completions continuations of callers, and other tasks that may block: a thread each
 /// @param slow flushes and checkpoints, one after the other
 record RaftThreads(
-        PeerEventLoop messages,
+        PeerEventLoop calling,
+        PeerEventLoop serving,
         ScheduledExecutorService ticks,
         ScheduledExecutorService timer,
         ExecutorService completions,
@@ -25,9 +29,14 @@ record RaftThreads(
         implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final int PROCESSORS_FOR_TWO_LOOPS = 6;
+
     static RaftThreads start(String member, Duration electionTimeout) {
+        var calling = new PeerEventLoop(electionTimeout);
+        boolean twoLoops = Runtime.getRuntime().availableProcessors() >= PROCESSORS_FOR_TWO_LOOPS;
         return new RaftThreads(
-                new PeerEventLoop(electionTimeout),
+                calling,
+                twoLoops ? new PeerEventLoop(electionTimeout) : calling,
                 scheduler("raft-tick-" + member),
                 scheduler("raft-timer-" + member),
                 Executors.newThreadPerTaskExecutor(
@@ -45,6 +54,11 @@ record RaftThreads(
         return scheduler;
     }
 
+    /// Runs a short task when the messages that have come by now are read.
+    void afterReading(Runnable task) {
+        var _ = calling.execute(() -> serving.execute(task));
+    }
+
     /// Runs a short task on the timer, or not at all when this member is closing.
     void later(Duration delay, Runnable task) {
         try {
@@ -60,7 +74,8 @@ record RaftThreads(
         timer.shutdownNow();
         slow.shutdown();
         completions.shutdown();
-        messages.close();
+        serving.close();
+        calling.close();
         try {
             // The state is closed next, and a flush may be running.
             if (!slow.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -137,6 +138,11 @@ public final class RatisNode implements AutoCloseable {
     /// writes the log: it must be quick.
     public void onSync(LongConsumer recorder) {
         syncs.onSync(recorder);
+    }
+
+    /// Lets this member learn of commits a little later while it has no watchers and no callers.
+    public void setWatched(BooleanSupplier hasWatchers) {
+        assembly.hasWatchers = hasWatchers;
     }
 
     public PeerStats peerStats() {

@@ -18,6 +18,7 @@ import io.leme.store.ratis.peer.PeerRpc;
 import io.leme.store.ratis.peer.PeerService;
 import io.leme.store.ratis.replication.FollowerCommit;
 import io.leme.store.ratis.replication.StickySignal;
+import io.leme.store.ratis.transport.PeerEventLoop;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -67,7 +68,7 @@ final class RatisServer implements AutoCloseable {
     }
 
     /// The two sides of the calls between members.
-    record Transport(PeerService service, PeerChannels channels) {}
+    record Transport(PeerService service, PeerEventLoop serving, PeerChannels channels) {}
 
     static RatisServer build(
             RatisSettings settings,
@@ -80,7 +81,9 @@ final class RatisServer implements AutoCloseable {
         RatisInternals.check();
         RatisNames.check();
         keepProcess();
-        PeerPort port = new PeerPort(settings, transport.service(), transport.channels());
+        PeerPort port =
+                new PeerPort(
+                        settings, transport.service(), transport.serving(), transport.channels());
         Duration callTimeout = Duration.ofMillis(2L * settings.timing().electionMillis());
         Parameters parameters = new Parameters();
         ObservedRpcType.install(

@@ -63,7 +63,7 @@ final class StallDetector {
                         Part.probed("the lock of Raft", underLock),
                         Part.probed("the periodic checks of Raft", threads.ticks()),
                         Part.probed("the timers of Raft", threads.timer()),
-                        Part.probed("the reading of peer messages", threads.messages()::execute),
+                        Part.probed("the reading of peer messages", threads::afterReading),
                         new Part(
                                 "the writing of the log",
                                 () -> hasUnwritten(log),

@@ -2,6 +2,7 @@ package io.leme.store.ratis.append;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog;
+import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.config.RatisSettings;
@@ -154,6 +155,7 @@ public final class RatisLog implements EntryLog {
         if (leader.isEmpty() || leader.getAsLong() == leadership.self()) {
             return CompletableFuture.completedFuture(new Outcome.NotAppended("no leader"));
         }
+        channels.demand().waiting();
         return channels.call(leader.getAsLong(), FORWARD, entry, FORWARD_TIMEOUT)
                 .thenApply(reply -> OutcomeCodec.decode(PeerReply.unwrap(reply)))
                 .exceptionally(RatisLog::withoutReply);

@@ -9,6 +9,7 @@ import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.replication.CommitNotifier;
+import io.leme.store.ratis.replication.NoticeDemand;
 import io.leme.store.ratis.replication.NoticeSender;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerEventLoop;
@@ -51,6 +52,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     /// Streams that take no more calls, and may still bring replies.
     private final Queue<CallStream> completed = new ConcurrentLinkedQueue<>();
 
+    private final NoticeDemand demand = new NoticeDemand();
     private volatile boolean closed;
 
     /// @param traffic counts the calls
@@ -69,6 +71,10 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
 
     public PeerTraffic traffic() {
         return traffic;
+    }
+
+    public NoticeDemand demand() {
+        return demand;
     }
 
     PeerEventLoop loop() {
@@ -193,7 +199,9 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                         replies -> open(member, PeerProtocol.FLUSHED, replies),
                         encoder,
                         loop.ticker(),
-                        true));
+                        true),
+                loop.ticker(),
+                loop::later);
     }
 
     /// Asks `member` for a checkpoint, whose frames go to `listener`.

@@ -8,6 +8,7 @@ import io.leme.store.ratis.replication.AppendService;
 import io.leme.store.ratis.replication.CorrectedAppends;
 import io.leme.store.ratis.replication.FollowerCommit;
 import io.leme.store.ratis.replication.RaftCallFilter;
+import io.leme.store.ratis.transport.PeerEventLoop;
 import io.leme.store.ratis.transport.PeerSockets;
 import io.leme.store.ratis.transport.RatisMessages;
 import io.leme.store.ratis.transport.StreamService;
@@ -32,12 +33,18 @@ import org.jspecify.annotations.Nullable;
 public final class PeerPort implements AutoCloseable {
     private final RatisSettings settings;
     private final PeerService service;
+    private final PeerEventLoop loop;
     private final PeerChannels channels;
     private final FollowerCommit commits = new FollowerCommit();
     private volatile @Nullable StreamService methods;
     private volatile @Nullable PeerSockets sockets;
 
-    public PeerPort(RatisSettings settings, PeerService service, PeerChannels channels) {
+    public PeerPort(
+            RatisSettings settings,
+            PeerService service,
+            PeerEventLoop loop,
+            PeerChannels channels) {
+        this.loop = loop;
         this.settings = settings;
         this.service = service;
         this.channels = channels;
@@ -58,13 +65,10 @@ public final class PeerPort implements AutoCloseable {
                         origin,
                         () -> division.getInfo().getCurrentTerm(),
                         channels.traffic()::ofKnown,
-                        channels.loop().ticker());
+                        loop.ticker());
         var turns =
                 new AppendSerializer(
-                        division,
-                        LogWriteQueue::size,
-                        LogWriteQueue::isHalfFull,
-                        channels.loop().ticker());
+                        division, LogWriteQueue::size, LogWriteQueue::isHalfFull, loop.ticker());
         var raft = new RaftService(division, filter, turns);
         var appends =
                 new AppendService(
@@ -103,7 +107,7 @@ public final class PeerPort implements AutoCloseable {
     public void open() throws IOException {
         sockets =
                 PeerSockets.open(
-                        channels.loop(),
+                        loop,
                         settings.listeners(),
                         channels.tls(),
                         Objects.requireNonNull(methods));

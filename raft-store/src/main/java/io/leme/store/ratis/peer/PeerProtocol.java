@@ -26,7 +26,8 @@ public final class PeerProtocol {
     static final String COMMITTED = SERVICE + "Committed";
 
     /// A stream of flush notices ([io.leme.store.ratis.replication.FollowerCommit]). The follower
-    /// sends one empty message at its beginning, which older releases don't.
+    /// sends one empty message at its beginning, which older releases don't, and then those of
+    /// [io.leme.store.ratis.replication.NoticeDemand].
     static final String FLUSHED = SERVICE + "Flushed";
 
     /// Asks for the members of the cluster. The only call that may come with cluster id 0, from a

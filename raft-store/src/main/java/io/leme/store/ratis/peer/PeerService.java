@@ -4,6 +4,7 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.ratis.replication.NoticeDemand;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
@@ -21,6 +22,7 @@ public final class PeerService {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
     private final long cluster;
+    private final NoticeDemand demand;
     private final Map<Byte, PeerCalls.Handler> handlers = new ConcurrentHashMap<>();
     private volatile CheckpointSource checkpoints =
             (_, _, _) -> {
@@ -29,7 +31,8 @@ public final class PeerService {
     private volatile Consumer<LogPosition> commitListener = committed -> {};
     private volatile Consumer<LogPosition> flushListener = flushed -> {};
 
-    public PeerService(long cluster) {
+    public PeerService(long cluster, NoticeDemand demand) {
+        this.demand = demand;
         this.cluster = cluster;
     }
 
@@ -60,7 +63,7 @@ public final class PeerService {
             case PeerProtocol.CALLS -> new CallStreamServer(stream, this::handle);
             case PeerProtocol.COMMITTED -> new NoticeStream(stream, commitListener);
             case PeerProtocol.FLUSHED -> {
-                stream.send(OutboundMessage.of());
+                demand.connect(message -> stream.send(OutboundMessage.of(message)));
                 yield new NoticeStream(stream, flushListener);
             }
             case PeerProtocol.CHECKPOINT ->

@@ -151,6 +151,7 @@ public final class RatisReadIndex implements ReadIndex {
                 return CompletableFuture.failedFuture(
                         new LeadershipConfirmation.NotLeading("no leader"));
             }
+            channels.demand().waiting();
             // Made now, when all callers of this request have come.
             byte[] request = new ReadIndexRequest(leadership.self(), leadership.term()).encode();
             return channels.call(leader.getAsLong(), READ_INDEX, request, REQUEST_TIMEOUT)

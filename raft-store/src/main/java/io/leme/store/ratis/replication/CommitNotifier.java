@@ -1,6 +1,8 @@
 package io.leme.store.ratis.replication;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.groupcommit.BatchDelay;
 
 /// Lets one follower know which entries are committed. With Ratis 3.3.0 it learns that by the next
 /// heartbeat, whose reply makes it as expensive as an entry.
@@ -20,26 +22,35 @@ import io.leme.store.consensus.LogPosition;
 public final class CommitNotifier {
     private final NoticeSender commits;
     private final NoticeSender flushes;
+    private final NoticeDelay delay;
     private volatile long flushedIndex = LogPosition.NONE.index();
 
-    public CommitNotifier(NoticeSender commits, NoticeSender flushes) {
+    public CommitNotifier(
+            NoticeSender commits, NoticeSender flushes, Ticker ticker, BatchDelay.Alarm alarm) {
         this.commits = commits;
         this.flushes = flushes;
+        delay = new NoticeDelay(ticker, alarm);
+        flushes.onReply(reply -> delay.setIdle(NoticeDemand.saysIdle(reply)));
     }
 
     /// @param entry one that the follower has acknowledged
-    /// @return false when the follower cannot be told at once
+    /// @return false when the follower cannot be told
     boolean committed(LogPosition entry) {
-        return entry.index() <= flushedIndex || commits.send(entry);
+        return entry.index() <= flushedIndex || send(commits, entry);
     }
 
     void flushed(LogPosition entry) {
-        if (flushes.send(entry)) {
+        if (send(flushes, entry)) {
             flushedIndex = entry.index();
         }
     }
 
+    private boolean send(NoticeSender sender, LogPosition entry) {
+        return (sender.isReady() && delay.tryHold(() -> sender.send(entry))) || sender.send(entry);
+    }
+
     void close() {
+        delay.setIdle(false);
         commits.close();
         flushes.close();
     }

@@ -7,10 +7,11 @@ import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Sends positions in the log to one follower, in a stream of messages without replies.
+/// Sends positions in the log to one follower, in a stream of messages.
 ///
 /// Threads: any.
 public final class NoticeSender {
@@ -24,6 +25,7 @@ public final class NoticeSender {
     private @Nullable PeerStream stream;
     private Greeting greeting = new Greeting();
     private long triedNanos;
+    private volatile Consumer<byte[]> replies = _ -> {};
 
     /// @param awaitsGreeting whether nothing is sent until the follower has shown by a message that
     ///   it takes these notices
@@ -39,13 +41,25 @@ public final class NoticeSender {
         triedNanos = ticker.nanos() - RETRY.toNanos();
     }
 
+    void onReply(Consumer<byte[]> listener) {
+        replies = listener;
+    }
+
+    /// Whether a message would leave at once.
+    synchronized boolean isReady() {
+        return stream != null
+                && stream.wasOpened()
+                && stream.isReady()
+                && (!awaitsGreeting || greeting.arrived);
+    }
+
     /// @return false when the message cannot leave at once
     synchronized boolean send(LogPosition position) {
         if (stream == null || !stream.isUsable()) {
             reopen();
             return false;
         }
-        if (!stream.wasOpened() || !stream.isReady() || (awaitsGreeting && !greeting.arrived)) {
+        if (!isReady()) {
             return false;
         }
         stream.send(encoder.apply(position));
@@ -74,12 +88,13 @@ public final class NoticeSender {
     }
 
     /// The end of a stream needs no action here: the stream is no longer usable then.
-    private static final class Greeting implements StreamListener {
+    private final class Greeting implements StreamListener {
         private volatile boolean arrived;
 
         @Override
         public void onMessage(byte[] message) {
             arrived = true;
+            replies.accept(message);
         }
 
         @Override

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/// The thread that reads and writes all connections between this member and the others. Clients
-/// have other threads, so that they can't delay a heartbeat.
+/// A thread that reads and writes connections between this member and the others. Clients have
+/// other threads, so that they can't delay a heartbeat.
 public final class PeerEventLoop implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -57,6 +57,15 @@ public final class PeerEventLoop implements AutoCloseable {
             return true;
         } catch (RejectedExecutionException closed) {
             return false;
+        }
+    }
+
+    /// Runs a short task after a delay, or not at all if the loop is closed.
+    public void later(Duration delay, Runnable task) {
+        try {
+            var _ = loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException closed) {
+            // Nothing can be sent any more.
         }
     }
 
