@@ -123,6 +123,11 @@ public final class WatchHub implements AutoCloseable {
         return counters.withPrevious.get() > 0;
     }
 
+    /// The number of watchers that got events in the last round.
+    public int receivers() {
+        return Math.min(receivers, counters.watchers.get());
+    }
+
     public Counts counts() {
         return counters.counts();
     }
@@ -330,7 +335,9 @@ public final class WatchHub implements AutoCloseable {
         List<RevisionBatcher.Piece> shared = group.piecesFrom(first, encoder);
         List<HubWatcher> full = new ArrayList<>();
         for (HubWatcher watcher = group.first; watcher != null; watcher = watcher.after) {
-            watchers++;
+            if (++watchers == FEW_RECEIVERS) {
+                shared.forEach(piece -> piece.events().join());
+            }
             List<RevisionBatcher.Piece> pieces =
                     watcher.next <= first ? shared : group.piecesFrom(watcher.next, encoder);
             if (!send(watcher, pieces)) {

@@ -3,7 +3,9 @@ package io.leme.store.watch;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.Event;
+import io.leme.store.watch.event.EventBatch;
 import io.leme.store.watch.event.EventEncoder;
+import io.leme.store.watch.event.EventField;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,5 +35,9 @@ final class TextEvents implements EventEncoder {
         return encoded.stream()
                 .map(event -> new String(event, StandardCharsets.UTF_8))
                 .collect(Collectors.joining("; "));
+    }
+
+    static List<byte[]> encoded(EventBatch batch) {
+        return batch.fields().stream().map(EventField::bytes).toList();
     }
 }

@@ -125,7 +125,7 @@ final class WatchHubInterleavingTest {
                 if (message instanceof WatchMessage.Progress progress) {
                     assertThat(progress.revision()).as("progress").isEqualTo(next - 1);
                 } else if (message instanceof WatchMessage.Events events) {
-                    for (byte[] event : events.batch().encoded()) {
+                    for (byte[] event : TextEvents.encoded(events.batch())) {
                         assertThat(new String(event, StandardCharsets.UTF_8)).endsWith("@" + next);
                         next++;
                     }

@@ -253,7 +253,7 @@ class WatchHubTest {
                     .containsExactly(true, true, false);
             assertThat(messages)
                     .filteredOn(message -> message.watchId() == 2)
-                    .extracting(message -> message.batch().encoded().size())
+                    .extracting(message -> message.batch().fields().size())
                     .containsExactly(3);
         }
     }
@@ -340,7 +340,8 @@ class WatchHubTest {
 
             assertThat(under.hub.needsPreviousValues()).isTrue();
             var events = (WatchMessage.Events) client.take().getLast();
-            assertThat(TextEvents.read(events.batch().encoded())).isEqualTo("PUT a=2 (was 1) @3");
+            assertThat(TextEvents.read(TextEvents.encoded(events.batch())))
+                    .isEqualTo("PUT a=2 (was 1) @3");
             stream.cancel(1);
             under.rest();
             assertThat(under.hub.needsPreviousValues()).isFalse();
@@ -363,7 +364,8 @@ class WatchHubTest {
         List<Long> revisions = new ArrayList<>();
         for (WatchMessage message : messages) {
             if (message instanceof WatchMessage.Events events) {
-                events.batch().encoded().forEach(event -> revisions.add(revisionOf(event)));
+                TextEvents.encoded(events.batch())
+                        .forEach(event -> revisions.add(revisionOf(event)));
             }
         }
         return revisions;

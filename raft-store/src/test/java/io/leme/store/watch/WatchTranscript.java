@@ -121,7 +121,7 @@ final class WatchTranscript implements AutoCloseable {
                     "events "
                             + who
                             + ": "
-                            + TextEvents.read(events.batch().encoded())
+                            + TextEvents.read(TextEvents.encoded(events.batch()))
                             + (events.moreOfRevision() ? " ..." : "");
         };
     }

@@ -61,6 +61,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private final ReentrantLock lock = new ReentrantLock();
     private final ProposalQueue queue;
     private final InFlightEntries inFlight;
+    private final WatchBackpressure watchers;
     private boolean closed;
 
     /// Used by the apply thread alone.
@@ -83,6 +84,13 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         this.completions = environment.completions();
         this.timers = environment.timers();
         this.queue = new ProposalQueue(limits);
+        this.watchers =
+                new WatchBackpressure(
+                        ticker,
+                        environment.load(),
+                        environment.watcherReads(),
+                        this::later,
+                        this::sendDue);
         this.inFlight =
                 new InFlightEntries(
                         firstSequence,
@@ -94,12 +102,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                                 log::roundTripNanos,
                                 this::later,
                                 this::sendDue),
-                        new WatchBackpressure(
-                                ticker,
-                                environment.load(),
-                                environment.watcherReads(),
-                                this::later,
-                                this::sendDue));
+                        watchers);
         AlignedTimer.repeat(timers, ticker, TIMEOUT_CHECK, this::expire);
     }
 
@@ -175,6 +178,11 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     /// Called on the apply thread before an entry of any member is applied.
     public void applying() {
         applyingNanos = ticker.nanos();
+    }
+
+    /// As [WatchBackpressure#delivering].
+    public void delivering(int receivers) {
+        watchers.delivering(receivers);
     }
 
     /// Called on the apply thread when an entry was applied, with one result for each command.

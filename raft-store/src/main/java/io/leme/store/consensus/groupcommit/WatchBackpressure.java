@@ -13,6 +13,9 @@ import java.util.function.Supplier;
 /// can be sent. Faster writes then deliver no more events; the watchers only fall behind by
 /// seconds.
 ///
+/// A batch also waits while the events of several writers are on their way to many watchers. The
+/// next writes of all members then share one entry, and each watcher gets one message for them.
+///
 /// A batch is not delayed
 ///
 /// - while a processor is idle, because then clients or the network are slow, and slower puts would
@@ -24,6 +27,11 @@ import java.util.function.Supplier;
 final class WatchBackpressure {
     private static final Duration MAX_DELAY = Duration.ofMillis(20);
     private static final Duration POLL = Duration.ofMillis(2);
+    private static final int MANY_WATCHERS = 100;
+
+    /// Roughly what a message takes on busy processors, until its client has read it.
+    private static final long NANOS_PER_WATCHER = 10_000;
+
     private static final double BUSY = 0.7;
 
     private final Ticker ticker;
@@ -31,6 +39,7 @@ final class WatchBackpressure {
     private final Supplier<OptionalLong> reads;
     private final RetryAlarm alarm;
     private long sentNanos;
+    private volatile long deliveredNanos;
 
     /// The number of reads when the last batch was sent.
     private OptionalLong readsAtSend = OptionalLong.empty();
@@ -52,6 +61,15 @@ final class WatchBackpressure {
         this.reads = reads;
         this.alarm = new RetryAlarm(alarm, retry);
         this.sentNanos = ticker.nanos() - MAX_DELAY.toNanos();
+        this.deliveredNanos = sentNanos;
+    }
+
+    /// Called on the apply thread, without the lock, when several revisions go to so many watchers.
+    void delivering(int watchers) {
+        if (watchers >= MANY_WATCHERS) {
+            deliveredNanos =
+                    ticker.nanos() + Math.min(watchers * NANOS_PER_WATCHER, MAX_DELAY.toNanos());
+        }
     }
 
     /// Called when a batch is sent.
@@ -62,6 +80,22 @@ final class WatchBackpressure {
 
     /// Whether the next batch should wait; `retry` runs soon then.
     boolean shouldWait() {
+        return awaitsDelivery() || awaitsReads();
+    }
+
+    private boolean awaitsDelivery() {
+        long nowNanos = ticker.nanos();
+        long untilNanos = deliveredNanos;
+        if (untilNanos - nowNanos <= 0
+                || nowNanos - sentNanos >= MAX_DELAY.toNanos()
+                || load.getAsDouble() < BUSY) {
+            return false;
+        }
+        alarm.set(nowNanos, untilNanos);
+        return true;
+    }
+
+    private boolean awaitsReads() {
         OptionalLong readsNow = reads.get();
         if (readsNow.isEmpty() || readsNow.equals(readsInVain) || load.getAsDouble() < BUSY) {
             return false;

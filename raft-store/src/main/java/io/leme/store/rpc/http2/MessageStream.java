@@ -34,6 +34,10 @@ public final class MessageStream {
     /// The approximate number of bytes that should be sent at once.
     public static final int BATCH_BYTES = 64 * 1024;
 
+    /// Fewer bytes are flushed after the tasks that wait, so that the streams of a connection share
+    /// a system call.
+    private static final int SHARED_FLUSH_BYTES = 16 * 1024;
+
     private static final int STALL_SECONDS = 3;
 
     private final ChannelHandlerContext context;
@@ -168,7 +172,11 @@ public final class MessageStream {
                         .writeData(context, id, encoded, 0, false, context.newPromise())
                         .addListener(done -> written(bytes));
         // Flushes through the handler, whose flow control keeps the data until then.
-        handler.flush(context);
+        if (bytes < SHARED_FLUSH_BYTES) {
+            execute(() -> handler.flush(context));
+        } else {
+            handler.flush(context);
+        }
         scheduleStallCheck();
     }
 

@@ -76,6 +76,11 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
         if (events.moreOfRevision()) {
             target.writeByte(FRAGMENT).writeByte(1);
         }
+        byte[] joined = events.batch().joined();
+        if (joined != null) {
+            target.writeBytes(joined);
+            return;
+        }
         for (EventField field : events.batch().fields()) {
             Event large = field.event();
             if (large == null) {

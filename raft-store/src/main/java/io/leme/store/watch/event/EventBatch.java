@@ -1,12 +1,17 @@
 package io.leme.store.watch.event;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The encoded events of one message, shared by all watchers that receive the same ones.
 public final class EventBatch {
+    private static final int MAX_JOINED_BYTES = 16 << 10;
+
     private final List<EventField> fields;
     private final int bytes;
+    private volatile byte @Nullable [] joined;
 
     EventBatch(List<EventField> fields) {
         this.fields = List.copyOf(fields);
@@ -17,9 +22,18 @@ public final class EventBatch {
         return fields;
     }
 
-    /// The encoded events in order. Callers must not modify them.
-    public List<byte[]> encoded() {
-        return fields.stream().map(EventField::bytes).toList();
+    /// Joins small events into one array, so that each of many watchers takes one copy.
+    public void join() {
+        if (fields.size() > 1 && bytes <= MAX_JOINED_BYTES) {
+            ByteBuffer all = ByteBuffer.allocate(bytes);
+            fields.forEach(field -> all.put(field.bytes()));
+            joined = all.array();
+        }
+    }
+
+    /// Null unless the events were joined. Callers must not modify it.
+    public byte @Nullable [] joined() {
+        return joined;
     }
 
     public int bytes() {

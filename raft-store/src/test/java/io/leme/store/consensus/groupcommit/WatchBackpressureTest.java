@@ -25,6 +25,27 @@ class WatchBackpressureTest {
                     () -> looks++);
 
     @Test
+    void aBatchWaitsForADeliveryToManyWatchersWhileProcessorsAreBusy() {
+        waits = false;
+        audience.batchSent();
+        audience.delivering(99);
+        assertThat(audience.shouldWait()).isFalse();
+
+        audience.delivering(300);
+        assertThat(audience.shouldWait()).isTrue();
+        assertThat(alarms).hasSize(1);
+        load = 0.5;
+        assertThat(audience.shouldWait()).isFalse();
+        load = 1;
+        ticker.advance(Duration.ofMillis(3));
+        assertThat(audience.shouldWait()).isFalse();
+
+        ticker.advance(Duration.ofMillis(17));
+        audience.delivering(300);
+        assertThat(audience.shouldWait()).as("however many others write").isFalse();
+    }
+
+    @Test
     void aBatchWaitsUntilTheOneBeforeWasTold() {
         audience.batchSent();
         assertThat(audience.shouldWait()).isTrue();
