@@ -2,6 +2,7 @@ package io.leme.store;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.time.LocalZone;
+import io.leme.store.cli.BackgroundThreads;
 import io.leme.store.cli.LogSetup;
 import io.leme.store.cli.MemoryDirectory;
 import io.leme.store.cli.MemoryWatchdog;
@@ -81,6 +82,7 @@ public final class StoreMain {
     private static void start(StoreSettings settings, Closer resources) throws IOException {
         LogSetup.apply(settings.member().telemetry());
         MemoryWatchdog.startInMember();
+        BackgroundThreads.start();
         SystemdNotifier systemd = SystemdNotifier.ofProcess();
         systemd.status("opening the data directory");
         settings.warnings().forEach(log()::warn);
