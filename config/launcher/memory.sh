@@ -2,6 +2,8 @@
 # Divides the memory of the machine or container among the heap of a server, its network buffers and
 # RocksDB, and bounds its threads. All sizes are in MB.
 
+unknown_memory=1048576
+
 # for_control_groups ROOT CONTROLLER FUNCTION: calls the function with the folder of this process's control
 # group (v1 or v2), and of each group above it.
 for_control_groups() {
@@ -28,7 +30,7 @@ for_control_groups() {
 # the smallest limit of its control groups. Where neither can be read, it is plenty.
 find_memory() {
   local root=${1:-} value
-  memory=1048576
+  memory=$unknown_memory
   { read -r _ value _ <"$root/proc/meminfo"; } 2>/dev/null || return 0
   memory=$((value / 1024))
   for_control_groups "$root" memory apply_memory_limit
@@ -114,6 +116,7 @@ size_server() {
   if [[ $1 == *StoreMain ]]; then
     half=$(((memory - jvm_itself) / 2))
     ((half >= heap)) || heap=$((half > memory / 3 ? half : memory / 3))
+    ((memory == unknown_memory || memory / 32 <= heap)) || heap=$((memory / 32 < 16384 ? memory / 32 : 16384))
   fi
   ((heap / 3 >= young)) || young=$((heap / 3))
 
@@ -128,6 +131,12 @@ size_server() {
   local gateway=0
   [[ $1 != *GatewayMain && $1 != *LemeMain ]] || gateway=1
   ((!gateway || heap < 768)) || young=$((young * 3 / 2))
+  # One thread would pause a member for seconds to collect a large heap.
+  find_processors ''
+  if [[ $1 == *StoreMain ]] && ((heap >= 2048 && processors >= 8)); then
+    words+=(-XX:-UseSerialGC -XX:+UseG1GC -XX:MaxGCPauseMillis=10)
+    young=$((heap / 8))
+  fi
   words+=("-XX:MaxHeapSize=${heap}m" "-XX:MaxNewSize=${young}m")
   # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
   ((own_initial > 0 || own_young > 0)) || words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
@@ -144,7 +153,6 @@ size_server() {
 
   # The collector, the compilers, Netty and Leme's own pools all have threads for each processor, whose
   # stacks and buffers take 8 MB outside the heap.
-  find_processors ''
   most=$((heap / 160 > 4 ? heap / 160 : 4))
   ((processors <= most)) || processors=$most processor_limit=$most
   ((processors <= 2)) || jvm_itself=$((jvm_itself + 8 * (processors - 2)))

@@ -91,6 +91,23 @@ class LauncherMemoryTest {
                 .doesNotContain("InitialSurvivorRatio");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "262144, machine=64, 8192, true",
+        "262144, machine=4, 8192, false",
+        "2000000, machine=64, 16384, true",
+        "32768, machine=64, 1280, false",
+        "1048576, machine=64, 1280, false",
+        "16384, machine=8 LEME_JAVA_OPTS=-Xmx4g, 4096, true"
+    })
+    void aMemberGrowsWithAMachineWhoseMemoryIsKnown(
+            int memory, String variables, int heap, boolean concurrent) throws Exception {
+        String words = words("Store", memory, variables);
+
+        assertThat(words).contains("MaxHeapSize=" + heap + "m");
+        assertThat(words.contains("+UseG1GC")).isEqualTo(concurrent);
+    }
+
     @Test
     void aHeapThatDoesNotFitIsReported() throws Exception {
         assertThat(sizes("Store", 512, "LEME_JAVA_OPTS=-Xmx1g"))

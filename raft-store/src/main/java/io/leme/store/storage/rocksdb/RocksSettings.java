@@ -12,12 +12,12 @@ import java.util.concurrent.ThreadLocalRandom;
 record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
     private static final long MEBIBYTE = 1 << 20;
 
-    /// The cache holds the indexes and filters of about 20 million keys. If they are not in memory,
-    /// reading one key first reads 100 KB of index.
+    /// A cache of 256 MiB holds the indexes and filters of about 20 million keys. If they are not
+    /// in memory, reading one key first reads 100 KB of index.
     ///
     /// It is smaller beside a small heap, and where the heap leaves little memory.
     ///
-    /// One thread flushes and one compacts. The other two help with compactions only when flushed
+    /// One thread flushes and one compacts. The others help with compactions only when flushed
     /// files pile up, as they do when compacting a table of gigabytes takes minutes.
     static final RocksSettings DEFAULT = ofProcess();
 
@@ -35,7 +35,8 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
         RocksSettings alone =
                 besideHeapOf(
                         Runtime.getRuntime().maxMemory(),
-                        NativeBudget.ofProcess().rocksCacheBytes());
+                        NativeBudget.ofProcess().rocksCacheBytes(),
+                        Runtime.getRuntime().availableProcessors());
         return Boolean.getBoolean(StoreBudget.SHARED_HEAP)
                 ? alone.besideGateway()
                 : alone.staggered(ThreadLocalRandom.current().nextDouble());
@@ -59,11 +60,17 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
                 backgroundJobs);
     }
 
-    /// A cache of a quarter of the size of the heap but at most `maxCacheBytes`, from 16 to 256
-    /// MiB. A quarter of it is for memtables.
-    static RocksSettings besideHeapOf(long heapBytes, long maxCacheBytes) {
+    /// A cache of a quarter of the size of the heap, or a fifth from 256 MiB on, but at most
+    /// `maxCacheBytes`. A quarter of it is for memtables.
+    static RocksSettings besideHeapOf(long heapBytes, long maxCacheBytes, int processors) {
         long cacheBytes =
-                Math.clamp(Math.min(heapBytes / 4, maxCacheBytes), 16 * MEBIBYTE, 256 * MEBIBYTE);
-        return new RocksSettings(cacheBytes, cacheBytes / 4, 4);
+                Math.clamp(
+                        Math.min(heapBytes / 4, maxCacheBytes),
+                        16 * MEBIBYTE,
+                        Math.max(256 * MEBIBYTE, heapBytes / 5));
+        return new RocksSettings(
+                cacheBytes,
+                Math.min(cacheBytes / 4, 256 * MEBIBYTE),
+                Math.clamp(processors / 2, 4, 16));
     }
 }

@@ -9,10 +9,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RocksSettingsTest {
     /// All sizes are in MiB.
     @ParameterizedTest
-    @CsvSource({"32, 16, 4", "224, 56, 14", "1264, 256, 64", "8192, 256, 64"})
-    void aSmallHeapHasASmallCacheBesideIt(long heap, long cache, long memtables) {
-        assertThat(RocksSettings.besideHeapOf(heap << 20, Long.MAX_VALUE))
-                .isEqualTo(new RocksSettings(cache << 20, memtables << 20, 4));
+    @CsvSource({
+        "32, 1, 16, 4, 4",
+        "224, 2, 56, 14, 4",
+        "1264, 8, 256, 64, 4",
+        "2560, 16, 512, 128, 8",
+        "10240, 64, 2048, 256, 16"
+    })
+    void sizesFollowTheHeapAndTheProcessors(
+            long heap, int processors, long cache, long memtables, int jobs) {
+        assertThat(RocksSettings.besideHeapOf(heap << 20, Long.MAX_VALUE, processors))
+                .isEqualTo(new RocksSettings(cache << 20, memtables << 20, jobs));
     }
 
     @ParameterizedTest
@@ -20,7 +27,7 @@ class RocksSettingsTest {
     void aLargeHeapDoesNotGetACacheThatThereIsNoMemoryFor(long beside, long cache) {
         long maxCacheBytes = new NativeBudget(beside << 20).rocksCacheBytes();
 
-        assertThat(RocksSettings.besideHeapOf(2L << 30, maxCacheBytes).cacheBytes())
+        assertThat(RocksSettings.besideHeapOf(1280L << 20, maxCacheBytes, 2).cacheBytes())
                 .isEqualTo(cache << 20);
     }
 }
