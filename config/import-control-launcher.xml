@@ -26,6 +26,8 @@
   <!-- The only place that may start a store in the same process. -->
   <subpackage name="cli">
     <allow pkg="io.leme"/>
+    <allow pkg="ch.qos.logback"/>
+    <allow pkg="com.sun.management"/>
   </subpackage>
 
   <!-- Clients of the HTTP API, which share only pure code with the server. -->

@@ -51,7 +51,7 @@ jvm() {
   fi
   # The JVM refuses two collectors.
   local collector='-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC'
-  [[ ! ${LEME_JAVA_OPTS:-} =~ $collector ]] || words+=(-XX:-UseSerialGC -XX:-UseParallelGC)
+  [[ ! ${LEME_JAVA_OPTS:-} =~ $collector ]] || words+=(-XX:-UseSerialGC -XX:-UseParallelGC -XX:-UseG1GC)
   # shellcheck disable=SC2206 # options are words
   words+=("$@" ${LEME_JAVA_OPTS:-})
   [[ -z $processor_limit ]] || words+=("-XX:ActiveProcessorCount=$processor_limit")
@@ -76,6 +76,7 @@ use_prepared_files() {
       # each busy one takes memory.
       find_memory ''
       ((memory < 1024)) || options+=(-XX:CICompilerCount=9)
+      ((memory < 2048)) || options+=(-Dleme.gateway.warmUp=true)
     fi
   fi
   folder=$(native_folder "$1")

@@ -78,6 +78,12 @@ final class GatewayCommand implements Callable<Integer> {
     private int smallPods = 1500;
 
     @Option(
+            names = "--idle",
+            defaultValue = "0",
+            description = "seconds between a start and its first creates (${DEFAULT-VALUE})")
+    private double idleSeconds;
+
+    @Option(
             names = "--large-pods",
             description = "pods of first-large and of patch (${DEFAULT-VALUE})")
     private int largePods = 3000;
@@ -149,7 +155,8 @@ final class GatewayCommand implements Callable<Integer> {
         }
         if (!plan.scenarios(Group.FIRST_CREATES).isEmpty()) {
             Results first =
-                    new FirstCreatesRun(plan, writeSizes, progress)
+                    new FirstCreatesRun(
+                                    plan, writeSizes, LoadOptions.seconds(idleSeconds), progress)
                             .run(machine + "; " + firstSizes());
             files.add(first, TextTable.of(first));
         }
@@ -194,10 +201,11 @@ final class GatewayCommand implements Callable<Integer> {
     private String firstSizes() {
         return String.format(
                 Locale.ROOT,
-                "%,d small pods, or %,d of %,d bytes; %d rounds",
+                "%,d small pods, or %,d of %,d bytes, after %.0f idle s; %d rounds",
                 smallPods,
                 largePods,
                 podBytes,
+                idleSeconds,
                 rounds);
     }
 

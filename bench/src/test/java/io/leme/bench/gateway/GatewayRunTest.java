@@ -130,7 +130,7 @@ class GatewayRunTest {
                                 GatewayPlan.ColdTimes.DEFAULT));
         var sizes = new WriteSizes(1, 5, ReplicaSetPods.LARGE_BYTES, 2, 3);
 
-        Results first = new FirstCreatesRun(plan, sizes, text -> {}).run("a test");
+        Results first = new FirstCreatesRun(plan, sizes, Duration.ZERO, text -> {}).run("a test");
         Results large = new LargeObjectRun(plan, sizes, text -> {}).run("a test");
 
         assertThat(first.problems()).isEmpty();

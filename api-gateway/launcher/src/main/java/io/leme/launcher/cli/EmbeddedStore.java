@@ -10,6 +10,7 @@ import io.leme.launcher.flag.backup.UpBackup;
 import io.leme.store.StoreServer;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.server.BackupImport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,15 +36,28 @@ public final class EmbeddedStore {
     public static StoreServer start(UpSettings settings, UpCertificates keys, String clientUrl)
             throws IOException, InterruptedException {
         try {
-            return open(settings, keys, clientUrl);
+            return open(settings, flags(settings, keys, clientUrl), EmbeddedStore::halt);
         } catch (InvalidSettingsException e) {
             throw new StartupException(String.join("; ", e.problems()), e);
         }
     }
 
-    private static StoreServer open(UpSettings settings, UpCertificates keys, String clientUrl)
+    /// A second store in this process. Its failure interrupts the calling thread, and does not end
+    /// the process.
+    static StoreServer startTemporary(UpSettings settings, UpCertificates keys)
             throws IOException, InterruptedException {
-        List<String> flags = new ArrayList<>(flags(settings, keys, clientUrl));
+        List<String> flags =
+                new ArrayList<>(flags(settings, keys, AdvertisedAddress.url(settings.host(), 0)));
+        // Ratis tells the members of one process apart by their ids, which come from the token.
+        flags.add("--initial-cluster-token=leme-temporary");
+        Thread owner = Thread.currentThread();
+        return open(settings, flags, (_, _) -> owner.interrupt());
+    }
+
+    private static StoreServer open(
+            UpSettings settings, List<String> ownFlags, FatalErrorHandler halt)
+            throws IOException, InterruptedException {
+        List<String> flags = new ArrayList<>(ownFlags);
         flags.addAll(settings.storeFlags());
         var request = StoreSettings.parse(flags, Map.of());
         if (!(request instanceof StoreSettings.Request.Start(StoreSettings storeSettings))) {
@@ -53,7 +67,7 @@ public final class EmbeddedStore {
         if (settings.from().isPresent()) {
             importBackup(settings.from().get(), settings.data(), storeSettings);
         }
-        StoreServer store = StoreServer.start(storeSettings, EmbeddedStore::halt);
+        StoreServer store = StoreServer.start(storeSettings, halt);
         try {
             store.ready().get();
             return store;

@@ -51,6 +51,7 @@ public final class StandaloneGateway {
                                     "  export KUBECONFIG=" + EnvCommand.quoted(file.toString())));
             out.flush();
             systemd.ready("serving at " + address);
+            WarmUp.startIfEnabled(schemas.join(), closer);
         } catch (IOException | InterruptedException | RuntimeException e) {
             closer.close();
             throw e;

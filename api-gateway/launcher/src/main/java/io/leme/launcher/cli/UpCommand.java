@@ -127,6 +127,7 @@ public final class UpCommand implements CommandRunner.Command {
             out.print(UpBanner.text(settings, endpoints, gateway, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());
+            WarmUp.startIfEnabled(schemas.join(), closer);
         } catch (IOException | InterruptedException | RuntimeException e) {
             closer.close();
             throw e;
@@ -195,7 +196,7 @@ public final class UpCommand implements CommandRunner.Command {
         return settings.in(directory.data(), tokens);
     }
 
-    private static ServerSettings gateway(
+    static ServerSettings gateway(
             UpSettings settings,
             PkiDirectory folder,
             UpCertificates keys,

@@ -24,11 +24,15 @@ import java.util.function.Consumer;
 public final class FirstCreatesRun {
     private final GatewayPlan plan;
     private final WriteSizes sizes;
+    private final Duration idle;
     private final Consumer<String> progress;
     private final SampleCollector results = new SampleCollector();
 
+    /// @param idle time between the start of a server and its creates
     /// @param progress receives a message before each step
-    public FirstCreatesRun(GatewayPlan plan, WriteSizes sizes, Consumer<String> progress) {
+    public FirstCreatesRun(
+            GatewayPlan plan, WriteSizes sizes, Duration idle, Consumer<String> progress) {
+        this.idle = idle;
         this.plan = plan;
         this.sizes = sizes;
         this.progress = progress;
@@ -71,6 +75,7 @@ public final class FirstCreatesRun {
         try (var closer = new Closer()) {
             ApiServer server = closer.add(source.open());
             results.add(server, "start", round, server.startFigures());
+            Thread.sleep(idle);
             LoadSession session = closer.add(open(server));
             DeploymentPods pods =
                     scenario == GatewayScenario.FIRST_SMALL

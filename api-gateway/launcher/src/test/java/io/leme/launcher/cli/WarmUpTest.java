@@ -1,0 +1,40 @@
+package io.leme.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.gateway.server.GatewayServer;
+import io.leme.store.cli.MemoryDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("server")
+final class WarmUpTest {
+    @Test
+    void allRequestsSucceedUntilTheGateClosesAndNothingIsLeft() throws Exception {
+        Set<Path> before = directories();
+        var steps = new AtomicInteger();
+
+        int rounds = WarmUp.run(GatewayServer.schemas(), () -> steps.incrementAndGet() <= 3, 5);
+
+        assertThat(rounds).isEqualTo(2);
+        assertThat(directories()).isSubsetOf(before);
+    }
+
+    private static Set<Path> directories() throws IOException {
+        try (var own = MemoryDirectory.create();
+                Stream<Path> all = Files.list(own.data().getParent().getParent())) {
+            return all.filter(path ->
+                            path.toString()
+                                    .contains("-in-memory-" + ProcessHandle.current().pid() + "-"))
+                    .filter(path -> !own.data().startsWith(path))
+                    .collect(Collectors.toSet());
+        }
+    }
+}
