@@ -45,6 +45,9 @@ public final class BackgroundThreads {
     /// minutes.
     private static final int ADDED_NICE = 5;
 
+    /// The system property for a filter of system calls that would end the process.
+    private static final String DISABLED = "leme.store.keepPriorities";
+
     private static final Duration SLICE = Duration.ofMillis(10);
 
     /// The number of `sched_setattr`, for which few C libraries have a function. That of
@@ -63,7 +66,9 @@ public final class BackgroundThreads {
 
     /// Looks again and again, because the JVM starts and ends compiler threads.
     public static void start() {
-        if (SET_ATTRIBUTES == null || !System.getProperty("os.name").equals("Linux")) {
+        if (Boolean.getBoolean(DISABLED)
+                || SET_ATTRIBUTES == null
+                || !System.getProperty("os.name").equals("Linux")) {
             return;
         }
         ThreadFactory thread = Thread.ofPlatform().daemon().name("priorities").factory();
