@@ -36,7 +36,7 @@ class WatchResponseMarshallerTest {
             EventBatch batch = batch(withPrevious);
             WatchResponse beforeEncoding = inProcess(batch);
             WatchResponse.Builder sent = WatchResponse.newBuilder();
-            for (byte[] event : batch.encoded()) {
+            for (byte[] event : batch.fields().stream().map(EventField::bytes).toList()) {
                 sent.mergeFrom(event);
             }
 
