@@ -184,6 +184,7 @@ public final class StoreServer implements AutoCloseable {
                         state::format,
                         () -> state.position().timeMillis());
         GroupCommit proposals = proposals(node, hub, clock);
+        node.needsCommitsAtOnce(() -> hub.counts().streams() > 0 || state.auth().hasUsers());
         node.leadership().addListener(new LeaderLog());
         leases.start(proposals, node.leadership(), tasks);
         storeMetrics.consensus(node.leadership(), proposals);
@@ -281,7 +282,7 @@ public final class StoreServer implements AutoCloseable {
                                         threads.answers,
                                         threads.timers)));
         node.leadership().addListener(proposals);
-        node.setWatched(() -> hub.counts().streams() > 0);
+
         events.join(proposals);
         return proposals;
     }

@@ -37,6 +37,11 @@ public record AuthState(
         return new AuthTransition(this).run(change);
     }
 
+    /// Whether authentication is on, or can be turned on.
+    public boolean hasUsers() {
+        return !users.isEmpty();
+    }
+
     public AuthUser user(String name) {
         AuthUser found = users.get(name);
         if (found == null) {

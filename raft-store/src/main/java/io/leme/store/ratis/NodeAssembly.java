@@ -5,6 +5,7 @@ import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.consensus.groupcommit.EntryPacing;
 import io.leme.store.ratis.append.EntryRoute;
 import io.leme.store.ratis.append.EnvelopeBatcher;
@@ -68,7 +69,7 @@ final class NodeAssembly {
     final RatisMembership membership;
     final RatisVoter voter;
 
-    volatile BooleanSupplier hasWatchers = () -> true;
+    volatile BooleanSupplier needsCommitsAtOnce = () -> true;
 
     private final RatisSettings settings;
     private final RaftThreads threads;
@@ -209,7 +210,7 @@ final class NodeAssembly {
                                         ticker,
                                         ProcessorLoad.SYSTEM,
                                         network::nanos,
-                                        threads::later,
+                                        BatchDelay.Alarm.on(threads.timer()),
                                         retry));
         var large = new LargeEntryCheck(settings.maxEntryBytes(), membership, channels, ticker);
         var transport = new RatisLog.Transport(batcher, channels, large, network);
@@ -285,7 +286,7 @@ final class NodeAssembly {
 
     private void checkCallers() {
         channels.check();
-        channels.demand().check(hasWatchers.getAsBoolean());
+        channels.demand().check(needsCommitsAtOnce.getAsBoolean());
         leadership.refresh();
         readIndex.expire();
         activity.check();

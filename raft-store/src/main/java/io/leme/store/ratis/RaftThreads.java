@@ -4,17 +4,15 @@ import io.leme.store.ratis.transport.PeerEventLoop;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /// The threads of a member's log, besides Ratis' own.
 ///
-/// @param calling has the connections that this member has dialled
-/// @param serving has those that it has accepted. With enough processors it is another thread, so
-///   that heartbeats and a checkpoint share none: the leader dials for the one, and a follower for
-///   the other.
+/// @param calling the event loop of outgoing connections
+/// @param serving that of incoming ones. With enough processors it is a second thread, so that a
+///   leader sends heartbeats (outgoing) and checkpoints (incoming) on different threads.
 /// @param ticks the periodic checks of the leadership: nothing that clients wait for delays them
 /// @param timer retries and events: short tasks only
 /// @param completions continuations of callers, and other tasks that may block: a thread each
@@ -54,18 +52,9 @@ record RaftThreads(
         return scheduler;
     }
 
-    /// Runs a short task when the messages that have come by now are read.
+    /// Runs a short task after both loops have read their pending messages.
     void afterReading(Runnable task) {
         var _ = calling.execute(() -> serving.execute(task));
-    }
-
-    /// Runs a short task on the timer, or not at all when this member is closing.
-    void later(Duration delay, Runnable task) {
-        try {
-            var _ = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closing) {
-            // Callers have failed or will.
-        }
     }
 
     @Override

@@ -140,9 +140,10 @@ public final class RatisNode implements AutoCloseable {
         syncs.onSync(recorder);
     }
 
-    /// Lets this member learn of commits a little later while it has no watchers and no callers.
-    public void setWatched(BooleanSupplier hasWatchers) {
-        assembly.hasWatchers = hasWatchers;
+    /// While the condition is false and no caller waits, the leader may delay its commit notices to
+    /// this member. It has to be true while there are watchers, or permissions to enforce.
+    public void needsCommitsAtOnce(BooleanSupplier condition) {
+        assembly.needsCommitsAtOnce = condition;
     }
 
     public PeerStats peerStats() {

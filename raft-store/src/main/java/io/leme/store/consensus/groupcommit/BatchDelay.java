@@ -2,6 +2,9 @@ package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.Ticker;
 import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 
 /// Decides how long a batch waits for callers that were just answered and are about to send their
@@ -71,6 +74,17 @@ public final class BatchDelay {
     /// Runs a task later, or not at all when this member is closing.
     @FunctionalInterface
     public interface Alarm {
+        /// Drops its tasks once the executor is shut down.
+        static Alarm on(ScheduledExecutorService executor) {
+            return (delay, task) -> {
+                try {
+                    var _ = executor.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+                } catch (RejectedExecutionException closing) {
+                    // Callers have failed or will.
+                }
+            };
+        }
+
         void after(Duration delay, Runnable task);
     }
 

@@ -20,9 +20,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -55,7 +52,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private final Ticker ticker;
     private final LongSupplier timeMillis;
     private final CompletionExecutors completions;
-    private final ScheduledExecutorService timers;
+    private final BatchDelay.Alarm alarm;
     private final LongAdder failed = new LongAdder();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -82,14 +79,14 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         this.ticker = environment.ticker();
         this.timeMillis = environment.timeMillis();
         this.completions = environment.completions();
-        this.timers = environment.timers();
+        this.alarm = BatchDelay.Alarm.on(environment.timers());
         this.queue = new ProposalQueue(limits);
         this.watchers =
                 new WatchBackpressure(
                         ticker,
                         environment.load(),
                         environment.watcherReads(),
-                        this::later,
+                        alarm,
                         this::sendDue);
         this.inFlight =
                 new InFlightEntries(
@@ -100,10 +97,10 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                                 ticker,
                                 environment.load(),
                                 log::roundTripNanos,
-                                this::later,
+                                alarm,
                                 this::sendDue),
                         watchers);
-        AlignedTimer.repeat(timers, ticker, TIMEOUT_CHECK, this::expire);
+        AlignedTimer.repeat(environment.timers(), ticker, TIMEOUT_CHECK, this::expire);
     }
 
     @Override
@@ -274,14 +271,6 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         }
     }
 
-    private void later(Duration delay, Runnable task) {
-        try {
-            var _ = timers.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException stopping) {
-            // Waiting commands fail when this is closed.
-        }
-    }
-
     private void submit(InFlightEntry entry) {
         byte[] encoded = EnvelopeCodec.encode(entry.envelope(self, timeMillis.getAsLong()));
         var _ =
@@ -323,7 +312,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         } finally {
             lock.unlock();
         }
-        later(RESUBMIT_DELAY, () -> resubmit(entry));
+        alarm.after(RESUBMIT_DELAY, () -> resubmit(entry));
     }
 
     private void resubmit(InFlightEntry old) {

@@ -4,6 +4,7 @@ import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.PeerEndpoint;
+import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Address;
@@ -201,7 +202,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                         loop.ticker(),
                         true),
                 loop.ticker(),
-                loop::later);
+                BatchDelay.Alarm.on(loop.timer()));
     }
 
     /// Asks `member` for a checkpoint, whose frames go to `listener`.

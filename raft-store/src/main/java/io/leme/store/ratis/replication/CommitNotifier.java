@@ -46,7 +46,8 @@ public final class CommitNotifier {
     }
 
     private boolean send(NoticeSender sender, LogPosition entry) {
-        return (sender.isReady() && delay.tryHold(() -> sender.send(entry))) || sender.send(entry);
+        return (sender.isReady() && delay.tryHold(entry.index(), () -> sender.send(entry)))
+                || sender.send(entry);
     }
 
     void close() {

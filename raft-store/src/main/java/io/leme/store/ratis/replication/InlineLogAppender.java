@@ -316,8 +316,8 @@ public final class InlineLogAppender extends LogAppenderBase {
                 != null;
     }
 
-    /// Tells the follower which of its entries are committed, if it doesn't know yet. Entries that
-    /// are about to leave carry the commit index themselves.
+    /// Tells the follower which of its entries are committed, unless it knows, or entries are about
+    /// to be sent, which carry the commit index.
     public void sendCommitIndex() {
         FollowerInfo follower = getFollower();
         long committed = Math.min(follower.getMatchIndex(), getRaftLog().getLastCommittedIndex());

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Spares an idle follower ([NoticeDemand]) the notices in a run of writes, in which each entry
-/// tells it of the commits before. The last notice of the run leaves [#DELAY] late, or when the
-/// follower asks for it.
+/// Omits notices to an idle follower ([NoticeDemand]) during a run of writes, because each entry
+/// carries the commit index. The last notice of the run is sent after [#DELAY], or as soon as the
+/// follower stops being idle.
 ///
 /// Threads: any. Notices are sent without the lock.
 final class NoticeDelay {
@@ -17,12 +17,13 @@ final class NoticeDelay {
     /// A longer pause ends a run.
     static final Duration END_OF_RUN = Duration.ofMillis(100);
 
-    /// So many notices of a run leave at once, so that a few writes are seen on all members.
+    /// The first notices of a run are sent at once, so that single writes show on all members.
     static final int PROMPT_NOTICES = 4;
 
     private final Ticker ticker;
     private final BatchDelay.Alarm alarm;
     private @Nullable Runnable held;
+    private long heldIndex;
     private boolean idle;
     private boolean alarmSet;
     private int inRun;
@@ -33,8 +34,10 @@ final class NoticeDelay {
         this.alarm = alarm;
     }
 
-    /// Keeps a notice in place of the one before, unless the caller has to send it now.
-    synchronized boolean tryHold(Runnable notice) {
+    /// Holds the notice with the highest index.
+    ///
+    /// @return false if the caller has to send this one now
+    synchronized boolean tryHold(long index, Runnable notice) {
         long now = ticker.nanos();
         if (now - lastNanos > END_OF_RUN.toNanos()) {
             inRun = 0;
@@ -44,7 +47,10 @@ final class NoticeDelay {
         if (!idle || inRun <= PROMPT_NOTICES) {
             return false;
         }
-        held = notice;
+        if (held == null || index >= heldIndex) {
+            held = notice;
+            heldIndex = index;
+        }
         if (!alarmSet) {
             alarmSet = true;
             alarm.after(DELAY, this::ring);

@@ -40,8 +40,8 @@ public final class NoticeDemand {
     }
 
     /// Called on every tick.
-    public synchronized void check(boolean hasWatchers) {
-        if (hasWatchers) {
+    public synchronized void check(boolean needsCommitsAtOnce) {
+        if (needsCommitsAtOnce) {
             waiting();
         } else if (idleTicks < IDLE_TICKS && ++idleTicks == IDLE_TICKS) {
             leader.accept(IDLE);

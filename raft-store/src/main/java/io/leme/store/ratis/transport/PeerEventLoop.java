@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /// A thread that reads and writes connections between this member and the others. Clients have
@@ -60,13 +61,9 @@ public final class PeerEventLoop implements AutoCloseable {
         }
     }
 
-    /// Runs a short task after a delay, or not at all if the loop is closed.
-    public void later(Duration delay, Runnable task) {
-        try {
-            var _ = loop.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (RejectedExecutionException closed) {
-            // Nothing can be sent any more.
-        }
+    /// Runs short tasks after a delay.
+    public ScheduledExecutorService timer() {
+        return loop;
     }
 
     /// Runs a task when the messages that were sent by now have been passed to their sockets. The

@@ -43,6 +43,14 @@ final class NoticeDelayTest {
     }
 
     @Test
+    void aNoticeThatWasOvertakenDoesNotReplaceTheNewerOne() {
+        assertThat(leader.tryHold(6, () -> sent.add("older"))).isTrue();
+        follower.waiting();
+
+        assertThat(sent).containsExactly("first");
+    }
+
+    @Test
     void aCallerGetsTheHeldNoticeAndTheNextOnesAtOnce() {
         follower.waiting();
         assertThat(sent).containsExactly("first");
@@ -68,13 +76,13 @@ final class NoticeDelayTest {
         assertThat(holds("next")).isFalse();
     }
 
-    private void tick(boolean hasWatchers) {
+    private void tick(boolean needsCommitsAtOnce) {
         for (int i = 0; i <= NoticeDemand.IDLE_TICKS; i++) {
-            follower.check(hasWatchers);
+            follower.check(needsCommitsAtOnce);
         }
     }
 
     private boolean holds(String notice) {
-        return leader.tryHold(() -> sent.add(notice));
+        return leader.tryHold(7, () -> sent.add(notice));
     }
 }
