@@ -7,11 +7,18 @@ import io.leme.store.watch.event.EventBatch;
 import io.leme.store.watch.event.EventEncoder;
 import io.leme.store.watch.event.EventField;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 
 /// Events as a person reads them: `PUT a=1`, `DELETE a`, with `(was 0)` for the previous value.
 final class TextEvents implements EventEncoder {
+    /// A large event is encoded anew for each reader, and tests have hundreds of readers.
+    private static final Map<EventField, byte[]> ENCODED =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     @Override
     public byte[] encode(Event event, boolean withPrevious) {
         VersionedKeyValue kv = event.kv();
@@ -38,6 +45,8 @@ final class TextEvents implements EventEncoder {
     }
 
     static List<byte[]> encoded(EventBatch batch) {
-        return batch.fields().stream().map(EventField::bytes).toList();
+        return batch.fields().stream()
+                .map(field -> ENCODED.computeIfAbsent(field, EventField::bytes))
+                .toList();
     }
 }
