@@ -80,7 +80,7 @@ public final class ApplyEventDispatcher implements ApplyObserver {
             target.changed(revisions);
             GroupCommit writes = proposals;
             if (writes != null && revisions.size() > 1) {
-                writes.delivering(target.receivers());
+                writes.delivering(target.readers());
             }
         }
     }

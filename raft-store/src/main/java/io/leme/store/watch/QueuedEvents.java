@@ -21,14 +21,14 @@ final class QueuedEvents {
 
     void retain(EventBatch batch) {
         if (references.computeIfAbsent(batch, _ -> new int[1])[0]++ == 0) {
-            bytes += batch.bytes();
+            bytes += batch.retainedBytes();
         }
     }
 
     void release(EventBatch batch) {
         if (--Objects.requireNonNull(references.get(batch))[0] == 0) {
             references.remove(batch);
-            bytes -= batch.bytes();
+            bytes -= batch.retainedBytes();
         }
     }
 }

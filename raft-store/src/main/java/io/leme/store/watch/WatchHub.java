@@ -57,6 +57,11 @@ public final class WatchHub implements AutoCloseable {
     /// The number of watchers that got events in the last round.
     private volatile int receivers;
 
+    /// Those of the [#receivers] whose clients were ready for the events.
+    private volatile int readers;
+
+    private int readersInRound;
+
     /// The last revision that all synced watchers have received.
     private long delivered;
 
@@ -123,9 +128,9 @@ public final class WatchHub implements AutoCloseable {
         return counters.withPrevious.get() > 0;
     }
 
-    /// The number of watchers that got events in the last round.
-    public int receivers() {
-        return Math.min(receivers, counters.watchers.get());
+    /// The number of watchers that got events in the last round, without those that do not read.
+    public int readers() {
+        return Math.min(readers, counters.watchers.get());
     }
 
     public Counts counts() {
@@ -307,11 +312,13 @@ public final class WatchHub implements AutoCloseable {
             }
         }
         int sent = 0;
+        readersInRound = 0;
         for (WatcherGroup group : touched) {
             sent += send(group);
             group.endRound();
         }
         receivers = sent;
+        readers = readersInRound;
     }
 
     private void match(RevisionEvents revision, List<WatcherGroup> touched) {
@@ -342,6 +349,8 @@ public final class WatchHub implements AutoCloseable {
                     watcher.next <= first ? shared : group.piecesFrom(watcher.next, encoder);
             if (!send(watcher, pieces)) {
                 full.add(watcher);
+            } else if (watcher.stream.sendQueue.isEmpty()) {
+                readersInRound++;
             }
         }
         for (HubWatcher watcher : full) {

@@ -55,6 +55,21 @@ class WatchHubTest {
         }
     }
 
+    @Test
+    void writesDoNotWaitForAClientThatStopsReading() {
+        try (HubUnderTest under = new HubUnderTest()) {
+            RecordingSink stalled = new RecordingSink();
+            watchEverything(under, stalled);
+            watchEverything(under, new RecordingSink());
+            stalled.setReady(false);
+
+            under.commit(new Change("k", Optional.of("v")));
+            under.rest();
+
+            assertThat(under.hub.readers()).isOne();
+        }
+    }
+
     /// Their streams stop reading, each at another revision, and go on together.
     @Test
     @Tag("slow")

@@ -29,7 +29,7 @@ final class WatchBackpressure {
     private static final Duration POLL = Duration.ofMillis(2);
     private static final int MANY_WATCHERS = 100;
 
-    /// Roughly what a message takes on busy processors, until its client has read it.
+    /// The approximate time to send and read one message on busy processors.
     private static final long NANOS_PER_WATCHER = 10_000;
 
     private static final double BUSY = 0.7;
@@ -64,7 +64,9 @@ final class WatchBackpressure {
         this.deliveredNanos = sentNanos;
     }
 
-    /// Called on the apply thread, without the lock, when several revisions go to so many watchers.
+    /// Called on the apply thread, without the lock, when an entry has made several revisions.
+    ///
+    /// @param watchers the number that receive and read them
     void delivering(int watchers) {
         if (watchers >= MANY_WATCHERS) {
             deliveredNanos =

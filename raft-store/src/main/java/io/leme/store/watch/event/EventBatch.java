@@ -22,13 +22,22 @@ public final class EventBatch {
         return fields;
     }
 
-    /// Joins small events into one array, so that each of many watchers takes one copy.
+    /// Joins small events into one array, so that they are written to each watcher in one call.
     public void join() {
-        if (fields.size() > 1 && bytes <= MAX_JOINED_BYTES) {
+        if (isJoinable()) {
             ByteBuffer all = ByteBuffer.allocate(bytes);
             fields.forEach(field -> all.put(field.bytes()));
             joined = all.array();
         }
+    }
+
+    private boolean isJoinable() {
+        return fields.size() > 1 && bytes <= MAX_JOINED_BYTES;
+    }
+
+    /// The memory of the events, with the copy that [#join] may make while they are queued.
+    public int retainedBytes() {
+        return isJoinable() ? 2 * bytes : bytes;
     }
 
     /// Null unless the events were joined. Callers must not modify it.
