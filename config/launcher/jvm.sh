@@ -36,7 +36,13 @@ jvm() {
   shift 2
   words=("$JAVA_HOME/bin/java" "@$parts/common.options")
   case $main in
-    *StoreMain) add_server_options "$main" 160 store member ;;
+    *StoreMain)
+      add_server_options "$main" 160 store member
+      # A full collection then returns the old generation that a backlog has left. The JVM would refuse
+      # one of these limits beside a user's value of the other.
+      [[ ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${LEME_JAVA_OPTS:-}${_JAVA_OPTIONS:-} == *HeapFreeRatio* ]] \
+        || words+=(-XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30)
+      ;;
     *CeilingMain) add_server_options "$main" 160 store ;;
     *GatewayMain | *LemeMain) add_server_options "$main" 64 gateway ;;
     *TerminalMain) words+=("@$parts/terminal.options") ;;

@@ -33,6 +33,12 @@ class LauncherEnvironmentTest {
     }
 
     @Test
+    void aUsersLimitOfFreeHeapReplacesBothOfOurs() throws Exception {
+        assertThat(settings(Map.of("LEME_JAVA_OPTS", "-XX:MinHeapFreeRatio=50")))
+                .contains("Using Serial");
+    }
+
+    @Test
     void aCollectorThatIsMeantForLemeIsUsed() throws Exception {
         assertThat(settings(Map.of("LEME_JAVA_OPTS", "-XX:+UseG1GC"))).contains("Using G1");
     }
