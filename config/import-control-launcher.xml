@@ -27,7 +27,6 @@
   <subpackage name="cli">
     <allow pkg="io.leme"/>
     <allow pkg="ch.qos.logback"/>
-    <allow pkg="com.sun.management"/>
   </subpackage>
 
   <!-- Clients of the HTTP API, which share only pure code with the server. -->

@@ -17,15 +17,28 @@ public final class ProcessorLoad implements DoubleSupplier {
 
     private final Ticker ticker;
     private final AtomicLong measuredNanos;
-    private volatile double latest;
+
+    /// Negative while the load is unknown.
+    private volatile double latest = -1;
 
     private ProcessorLoad(Ticker ticker) {
         this.ticker = ticker;
         measuredNanos = new AtomicLong(ticker.nanos() - INTERVAL.toNanos());
     }
 
+    /// 0 while the load is unknown.
     @Override
     public double getAsDouble() {
+        return Math.max(0, latest());
+    }
+
+    /// False while the load is unknown.
+    public boolean isBelow(double limit) {
+        double load = latest();
+        return load >= 0 && load < limit;
+    }
+
+    private double latest() {
         long now = ticker.nanos();
         long measured = measuredNanos.get();
         if (now - measured >= INTERVAL.toNanos() && measuredNanos.compareAndSet(measured, now)) {
@@ -34,12 +47,11 @@ public final class ProcessorLoad implements DoubleSupplier {
         return latest;
     }
 
-    /// 0 where the JVM does not know the load.
     private void measure() {
         latest =
                 ManagementFactory.getOperatingSystemMXBean()
                                 instanceof com.sun.management.OperatingSystemMXBean system
-                        ? Math.max(0, system.getCpuLoad())
-                        : 0;
+                        ? system.getCpuLoad()
+                        : -1;
     }
 }

@@ -29,7 +29,7 @@ final class WarmUp implements AutoCloseable {
     private static final String ENABLED = "leme.gateway.warmUp";
 
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
-    private static final int ROUNDS = 12;
+    private static final int ROUNDS = 10;
     private static final int PODS_IN_ROUND = 200;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(3);
 
