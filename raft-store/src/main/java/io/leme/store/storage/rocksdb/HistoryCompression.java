@@ -36,6 +36,7 @@ final class HistoryCompression {
     private final ColumnFamilies families;
     private final Map<Table, Long> longBytes;
     private final Set<Table> dense = EnumSet.noneOf(Table.class);
+    private boolean warned;
 
     HistoryCompression(RocksDB database, ColumnFamilies families, Map<Table, Long> longBytes) {
         this.database = database;
@@ -53,11 +54,15 @@ final class HistoryCompression {
         try {
             boolean isLong =
                     database.getLongProperty(family, "rocksdb.live-sst-files-size") > limit;
-            if (isLong ? dense.add(table) : dense.remove(table)) {
+            if (isLong != dense.contains(table)) {
                 database.setOptions(family, isLong ? DENSE : QUICK);
+                var _ = isLong ? dense.add(table) : dense.remove(table);
             }
         } catch (RocksDBException e) {
-            LOG.debug("cannot change the compression of {}", table, e);
+            if (!warned) {
+                warned = true;
+                LOG.warn("cannot change the compression of {}; will keep trying", table, e);
+            }
         }
     }
 
