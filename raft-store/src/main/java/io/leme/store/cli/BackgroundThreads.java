@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class BackgroundThreads {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThreads.class);
 
-    /// As the kernel knows them.
+    /// The kernel cuts the name of a thread to 15 characters.
     private static final Set<String> NAMES =
             Set.of("C2 CompilerThre", "rocksdb:high", "rocksdb:low", "sweep");
 
@@ -45,7 +45,7 @@ public final class BackgroundThreads {
     /// minutes.
     private static final int ADDED_NICE = 5;
 
-    /// The system property for a filter of system calls that would end the process.
+    /// Turns this off, for a seccomp filter that kills a process for `sched_setattr`.
     private static final String DISABLED = "leme.store.keepPriorities";
 
     private static final Duration SLICE = Duration.ofMillis(10);
@@ -64,7 +64,7 @@ public final class BackgroundThreads {
 
     private BackgroundThreads() {}
 
-    /// Looks again and again, because the JVM starts and ends compiler threads.
+    /// Checks every five seconds, because the JVM starts and ends compiler threads.
     public static void start() {
         if (Boolean.getBoolean(DISABLED)
                 || SET_ATTRIBUTES == null
@@ -79,7 +79,6 @@ public final class BackgroundThreads {
     }
 
     private void lowerNewOnes() {
-
         try (Stream<Path> listed = Files.list(Path.of("/proc/self/task"))) {
             Set<Path> threads = listed.collect(Collectors.toSet());
             for (Path thread : threads) {

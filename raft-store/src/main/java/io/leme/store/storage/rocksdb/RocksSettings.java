@@ -60,7 +60,7 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
                 backgroundJobs);
     }
 
-    /// A cache of a quarter of the size of the heap, or a fifth from 256 MiB on, but at most
+    /// The cache is a quarter of the heap up to 256 MiB, and a fifth of larger heaps, but at most
     /// `maxCacheBytes`. A quarter of it is for memtables.
     static RocksSettings besideHeapOf(long heapBytes, long maxCacheBytes, int processors) {
         long cacheBytes =
