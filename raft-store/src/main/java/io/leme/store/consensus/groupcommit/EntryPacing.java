@@ -1,6 +1,7 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.Ticker;
+import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
@@ -23,6 +24,11 @@ public final class EntryPacing {
     /// Multiplies the service time while processors are busy, which shrinks the window.
     static final double BUSY_FACTOR = 2.5;
 
+    /// The most that the service time of a member's envelope counts. Its flight includes the wait
+    /// on the leader, but its own cost is one call, because the leader joins envelopes into
+    /// entries.
+    private static final Duration ENVELOPE_SERVICE = Duration.ofNanos(2_500_000);
+
     /// A third or later batch leaves only while fewer bytes than this are in flight.
     static final int MAX_BYTES = 4 << 20;
 
@@ -35,6 +41,7 @@ public final class EntryPacing {
     private final LongSupplier roundTripNanos;
     private final RetryAlarm alarm;
     private final BatchDelay delay;
+    private double maxServiceNanos = Double.POSITIVE_INFINITY;
     private int batches;
     private long bytes;
     private long lastLeftNanos;
@@ -57,6 +64,12 @@ public final class EntryPacing {
         this.roundTripNanos = roundTripNanos;
         this.alarm = new RetryAlarm(alarm, retry);
         this.delay = new BatchDelay(ticker, load, alarm, retry);
+    }
+
+    /// Makes this the pacing of a member's envelopes, and not that of the leader's entries.
+    EntryPacing forEnvelopes() {
+        maxServiceNanos = (double) ENVELOPE_SERVICE.toNanos();
+        return this;
     }
 
     /// Whether what waits may leave now. If not, a batch completes or `retry` runs.
@@ -85,7 +98,8 @@ public final class EntryPacing {
         long roundTrip = roundTripNanos.getAsLong();
         double serviceNanos = Math.max(1, flightNanos - roundTrip);
         double factor = 1 + BatchDelay.strain(load.getAsDouble()) * (BUSY_FACTOR - 1);
-        return 1 + (int) Math.min(roundTrip / (factor * serviceNanos), MAX_WINDOW - 1);
+        double spacingNanos = Math.min(factor * serviceNanos, maxServiceNanos);
+        return 1 + (int) Math.min(roundTrip / spacingNanos, MAX_WINDOW - 1);
     }
 
     private boolean isDue(int window) {

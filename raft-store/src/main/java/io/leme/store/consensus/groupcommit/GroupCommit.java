@@ -93,12 +93,13 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                         firstSequence,
                         queue,
                         new EntryPacing(
-                                limits.largeBatchBytes(),
-                                ticker,
-                                environment.load(),
-                                log::roundTripNanos,
-                                alarm,
-                                this::sendDue),
+                                        limits.largeBatchBytes(),
+                                        ticker,
+                                        environment.load(),
+                                        log::roundTripNanos,
+                                        alarm,
+                                        this::sendDue)
+                                .forEnvelopes(),
                         watchers);
         AlignedTimer.repeat(environment.timers(), ticker, TIMEOUT_CHECK, this::expire);
     }

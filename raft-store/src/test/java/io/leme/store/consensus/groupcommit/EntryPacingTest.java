@@ -46,6 +46,17 @@ class EntryPacingTest {
         assertThat(fill(1)).isEqualTo(window);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1", "2, 1", "10, 5", "200, 16"})
+    void aWaitOnTheLeaderDoesNotCloseTheWindowOfEnvelopes(int roundTripMillis, int window) {
+        var _ = pacing.forEnvelopes();
+        roundTrip = Duration.ofMillis(roundTripMillis);
+        load = 1;
+        fly(roundTripMillis + 30);
+
+        assertThat(fill(1)).isEqualTo(window);
+    }
+
     @Test
     void batchesLeaveEvenlySpaced() {
         roundTrip = Duration.ofMillis(10);
