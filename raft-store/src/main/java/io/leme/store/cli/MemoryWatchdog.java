@@ -56,28 +56,32 @@ public final class MemoryWatchdog {
 
     /// Has to be called once, by the main class of a gateway.
     public static void start() {
-        start(QUIET_GATEWAY);
+        start(QUIET_GATEWAY, OldGarbageLimit.MIN_GARBAGE_BYTES);
     }
 
     /// The same for a member of a store.
     public static void startInMember() {
-        start(QUIET_MEMBER);
+        start(QUIET_MEMBER, OldGarbageLimit.minGarbageOfMember(Runtime.getRuntime().maxMemory()));
     }
 
-    private static void start(double quietLoad) {
+    private static void start(double quietLoad, long minGarbageBytes) {
         var watchdog = new MemoryWatchdog(quietLoad);
         Thread.setDefaultUncaughtExceptionHandler(watchdog::threadDied);
-        var _ = Thread.ofPlatform().daemon().name("memory-watchdog").start(watchdog::watch);
+        var _ =
+                Thread.ofPlatform()
+                        .daemon()
+                        .name("memory-watchdog")
+                        .start(() -> watchdog.watch(minGarbageBytes));
     }
 
-    private void watch() {
+    private void watch(long minGarbageBytes) {
         // The management classes are loaded later, so that they don't delay the start.
         LockSupport.parkNanos(2 * TICK_NANOS);
         watchLog();
         var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         GarbageCollectorMXBean full = fullCollector();
         var detector = new ThrashingDetector();
-        OldGarbageLimit garbage = OldGarbageLimit.ofProcess();
+        OldGarbageLimit garbage = OldGarbageLimit.ofProcess(minGarbageBytes);
         long origin =
                 Ticker.SYSTEM.nanos()
                         - TimeUnit.MILLISECONDS.toNanos(

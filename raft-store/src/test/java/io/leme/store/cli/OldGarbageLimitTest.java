@@ -13,6 +13,7 @@ class OldGarbageLimitTest {
     private int collections;
     private final OldGarbageLimit limit =
             new OldGarbageLimit(
+                    MIN_GARBAGE_BYTES,
                     () -> live + garbage,
                     () -> {
                         collections++;
@@ -35,6 +36,22 @@ class OldGarbageLimitTest {
         garbage++;
         limit.observe(0);
         assertThat(collections).isEqualTo(2);
+    }
+
+    @Test
+    void aMemberIsNotPausedForLessThanASixthOfItsHeap() {
+        var member =
+                new OldGarbageLimit(
+                        OldGarbageLimit.minGarbageOfMember(1200L << 20),
+                        () -> live + garbage,
+                        () -> collections++);
+        garbage = 200L << 20;
+        member.observe(0);
+        assertThat(collections).isZero();
+
+        garbage++;
+        member.observe(0);
+        assertThat(collections).isOne();
     }
 
     @Test
