@@ -29,6 +29,10 @@ public final class EntryPacing {
     /// entries.
     private static final Duration ENVELOPE_SERVICE = Duration.ofNanos(2_500_000);
 
+    /// That limit applies from this round trip on, because busy processors alone can cause a
+    /// shorter one, and more envelopes would only add to their load.
+    private static final Duration DISTANT = Duration.ofMillis(10);
+
     /// A third or later batch leaves only while fewer bytes than this are in flight.
     static final int MAX_BYTES = 4 << 20;
 
@@ -98,7 +102,10 @@ public final class EntryPacing {
         long roundTrip = roundTripNanos.getAsLong();
         double serviceNanos = Math.max(1, flightNanos - roundTrip);
         double factor = 1 + BatchDelay.strain(load.getAsDouble()) * (BUSY_FACTOR - 1);
-        double spacingNanos = Math.min(factor * serviceNanos, maxServiceNanos);
+        double spacingNanos = factor * serviceNanos;
+        if (roundTrip >= DISTANT.toNanos()) {
+            spacingNanos = Math.min(spacingNanos, maxServiceNanos);
+        }
         return 1 + (int) Math.min(roundTrip / spacingNanos, MAX_WINDOW - 1);
     }
 

@@ -47,7 +47,7 @@ class EntryPacingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 1", "2, 1", "10, 5", "200, 16"})
+    @CsvSource({"0, 1", "2, 1", "9, 1", "10, 5", "200, 16"})
     void aWaitOnTheLeaderDoesNotCloseTheWindowOfEnvelopes(int roundTripMillis, int window) {
         var _ = pacing.forEnvelopes();
         roundTrip = Duration.ofMillis(roundTripMillis);
