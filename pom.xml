@@ -20,13 +20,29 @@
   </licenses>
 
   <modules>
-    <module>client/fixtures</module>
-    <module>client/common</module>
+    <module>config/fixtures</module>
+    <module>raft-store/common</module>
     <module>client/wire</module>
     <module>client/java</module>
     <module>client/bom</module>
     <module>raft-store</module>
+    <module>raft-store/api</module>
+    <module>raft-store/raft</module>
+    <module>raft-store/state</module>
+    <module>raft-store/config</module>
+    <module>raft-store/backup</module>
+    <module>raft-store/rpc</module>
+    <module>raft-store/server</module>
+    <module>api-gateway</module>
     <module>api-gateway/machinery</module>
+    <module>api-gateway/base</module>
+    <module>api-gateway/storage</module>
+    <module>api-gateway/api</module>
+    <module>api-gateway/access</module>
+    <module>api-gateway/registry</module>
+    <module>api-gateway/admission</module>
+    <module>api-gateway/http</module>
+    <module>api-gateway/history</module>
     <module>api-gateway/server</module>
     <module>api-gateway/simulation</module>
     <module>api-gateway/console</module>
@@ -48,6 +64,7 @@
     <caffeine.version>3.3.1</caffeine.version>
     <cel.version>0.15.0</cel.version>
     <grpc.version>1.86.0</grpc.version>
+    <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.1</jackson.version>
@@ -207,20 +224,8 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
-        <artifactId>leme-common</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.leme</groupId>
         <artifactId>leme-gateway-machinery</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.leme</groupId>
-        <artifactId>leme-gateway-machinery</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
@@ -229,20 +234,8 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
-        <artifactId>leme-gateway-server</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.leme</groupId>
         <artifactId>leme-gateway-simulation</artifactId>
         <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.leme</groupId>
-        <artifactId>leme-gateway-simulation</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
@@ -364,6 +357,11 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

@@ -3,7 +3,7 @@
     "-//Checkstyle//DTD ImportControl Configuration 1.4//EN"
     "https://checkstyle.org/dtds/import_control_1_4.dtd">
 <!--
-  Who may import what in client/common. What is not allowed here is refused.
+  Who may import what in raft-store/common. What is not allowed here is refused.
   Rules of a package hold for its subpackages too, unless local-only.
 -->
 <import-control pkg="io.leme.common">
@@ -21,6 +21,11 @@
 
   <subpackage name="pem">
     <allow pkg="org.bouncycastle"/>
+  </subpackage>
+
+  <subpackage name="process">
+    <allow pkg="ch.qos.logback"/>
+    <allow pkg="com.sun.management"/>
   </subpackage>
 
   <subpackage name="time">

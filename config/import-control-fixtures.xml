@@ -2,7 +2,7 @@
 <!DOCTYPE import-control PUBLIC
     "-//Checkstyle//DTD ImportControl Configuration 1.4//EN"
     "https://checkstyle.org/dtds/import_control_1_4.dtd">
-<!-- Who may import what in client/fixtures: nothing of ours, because the tests of all modules use it. -->
+<!-- Who may import what in config/fixtures: nothing of ours, because the tests of all modules use it. -->
 <import-control pkg="io.leme.fixtures">
   <allow pkg="java"/>
   <allow pkg="javax.tools"/>

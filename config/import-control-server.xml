@@ -122,7 +122,7 @@
     <allow pkg="io.leme.gateway.authz"/>
 
     <subpackage name="node">
-      <allow class="io.leme.gateway.admission.node.PodReferences"/>
+      <allow class="io.leme.gateway.admission.pod.PodReferences"/>
       <allow pkg="io.leme.gateway.registry"/>
     </subpackage>
 
@@ -149,7 +149,7 @@
   <subpackage name="history">
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway.history"/>
-    <allow class="io.leme.gateway.admission.node.PodReferences"/>
+    <allow class="io.leme.gateway.admission.pod.PodReferences"/>
     <allow class="io.leme.gateway.audit.RequestAudit"/>
     <allow pkg="io.leme.gateway.authz" exact-match="true"/>
     <allow pkg="io.leme.gateway.http" exact-match="true"/>

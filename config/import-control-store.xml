@@ -121,7 +121,6 @@
     <!-- Tokens that are signed. -->
     <allow pkg="javax.crypto"/>
     <allow pkg="com.fasterxml.jackson"/>
-    <allow class="io.leme.store.tls.PemFile"/>
     <allow pkg="io.leme.store.command"/>
     <disallow pkg="io.leme.store.storage.rocksdb"/>
     <allow pkg="io.leme.store.storage"/>

@@ -29,6 +29,46 @@
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-base</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-storage</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-access</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-registry</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-admission</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-http</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-history</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
       <artifactId>leme-gateway-server</artifactId>
     </dependency>
     <dependency>
@@ -87,19 +127,50 @@
       <dependencies>
         <dependency>
           <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-base</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-http</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
           <artifactId>leme-gateway-machinery</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-registry</artifactId>
+          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-server</artifactId>
+          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-simulation</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-storage</artifactId>
+          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

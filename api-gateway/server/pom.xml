@@ -6,72 +6,26 @@
 
   <parent>
     <groupId>io.leme</groupId>
-    <artifactId>leme</artifactId>
+    <artifactId>leme-gateway-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>leme-gateway-server</artifactId>
 
   <name>Leme gateway server</name>
-  <description>The Kubernetes API server: the sole writer of the store.</description>
+  <description>Assembles the Kubernetes API server, and has its configuration files and built-in controllers.</description>
 
   <properties>
     <leme.module>io.leme.gateway</leme.module>
-    <leme.import-control>import-control-server.xml</leme.import-control>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.leme</groupId>
-      <artifactId>leme-gateway-machinery</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.leme</groupId>
-      <artifactId>leme-client-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.linecorp.armeria</groupId>
-      <artifactId>armeria</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler-proxy</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.cel</groupId>
-      <artifactId>cel</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
+      <artifactId>leme-gateway-history</artifactId>
+      <version>${project.version}</version>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The tests of other modules use its fixtures. -->
-          <execution>
-            <id>fixtures</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>
@@ -84,18 +38,37 @@
       <dependencies>
         <dependency>
           <groupId>io.leme</groupId>
-          <artifactId>leme-gateway-machinery</artifactId>
+          <artifactId>leme-gateway-base</artifactId>
+          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
-          <artifactId>leme-fixtures</artifactId>
+          <artifactId>leme-gateway-http</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>org.jetbrains.lincheck</groupId>
-          <artifactId>lincheck</artifactId>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-machinery</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-registry</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-storage</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
       </dependencies>

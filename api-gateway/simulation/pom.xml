@@ -61,13 +61,22 @@
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
-          <artifactId>leme-gateway-server</artifactId>
+          <artifactId>leme-gateway-machinery</artifactId>
+          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
-          <artifactId>leme-gateway-machinery</artifactId>
+          <artifactId>leme-gateway-registry</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-storage</artifactId>
+          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -5,7 +5,8 @@
 
 # The folder of what was built for a program.
 target_of() {
-  printf '%s' "$home/${1/api-gateway/api-gateway/launcher}/target"
+  local module=${1/api-gateway/api-gateway/launcher}
+  printf '%s' "$home/${module/raft-store/raft-store/server}/target"
 }
 
 jar_of() {
@@ -33,7 +34,7 @@ programs_of() {
 # is_built SCOPE: no source, and no folder of sources, changed after the last good build; and the class
 # paths still name this tree, which may have been moved.
 is_built() {
-  local stamp program module class_path modules=("$home"/client/{common,wire}) paths=("$home"/{pom.xml,.mvn})
+  local stamp program module class_path modules=("$home"/raft-store/* "$home/client/wire") paths=("$home"/{pom.xml,.mvn})
   stamp=$(stamp_of "$1")
   [[ -e $stamp ]] || return 1
   for program in $(programs_of "$1"); do
@@ -43,7 +44,7 @@ is_built() {
     modules+=("$home/$program")
   done
   [[ $1 == raft-store ]] || modules+=("$home"/api-gateway/* "$home/client/java")
-  [[ $1 != all && $1 != tests ]] || modules+=("$home"/client/*)
+  [[ $1 != all && $1 != tests ]] || modules+=("$home"/client/* "$home/config/fixtures")
   for module in "${modules[@]}"; do
     paths+=("$module"/{pom.xml,src/main,src/build})
     [[ $1 != tests ]] || paths+=("$module/src/test")
@@ -63,7 +64,7 @@ build() {
   [[ $1 == all ]] || options+=(-Dleme.servers-only)
   [[ $1 == tests ]] || options+=(-Dmaven.test.skip=true)
   case $1 in
-    raft-store) what='the store' options+=(--projects raft-store --also-make) ;;
+    raft-store) what='the store' options+=(--projects raft-store/server --also-make) ;;
     api-gateway) what='the store and the gateway' options+=(--projects api-gateway/launcher --also-make) ;;
     bench) what='the servers and the benchmarks' options+=(--projects bench --also-make) ;;
     all) what='the programs and the libraries' ;;

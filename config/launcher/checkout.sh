@@ -33,7 +33,7 @@ version() {
 }
 
 class_path_of() {
-  printf '%s' "$(jar_of "$1"):$home/raft-store/target/bouncycastle.jar:$(<"$(target_of "$1")/classpath")"
+  printf '%s' "$(jar_of "$1"):$home/raft-store/server/target/bouncycastle.jar:$(<"$(target_of "$1")/classpath")"
 }
 
 # Makes a program ready to start.

@@ -55,7 +55,7 @@ run_tests() {
     maven "fetching JaCoCo" "$home/target/jacoco/maven.log" --non-recursive dependency:copy@jacoco
     own+=("--coverage=$home/target/jacoco")
   fi
-  exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$home/client/fixtures/target/classes" \
+  exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$home/config/fixtures/target/classes" \
     io.leme.fixtures.runner.TestRun "$home" ${tier:+"$tier"} ${own[@]+"${own[@]}"} ${others[@]+"${others[@]}"}
 }
 
@@ -84,7 +84,7 @@ run_checks() {
   find_jdk
   ensure_built tests
   say "checking the Java code"
-  maven "running Error Prone" target/leme-analysis.log --projects client/fixtures exec:java@analysis "-Dleme.analyzed=${projects%,}" &
+  maven "running Error Prone" target/leme-analysis.log --projects config/fixtures exec:java@analysis "-Dleme.analyzed=${projects%,}" &
   analysis=$!
   maven "checking format and style" target/leme-check.log --fail-at-end ${1:+--projects "${projects%,}"} validate &
   style=$!

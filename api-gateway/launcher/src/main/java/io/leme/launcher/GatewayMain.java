@@ -2,12 +2,12 @@ package io.leme.launcher;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import io.leme.common.process.MemoryWatchdog;
+import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.StandaloneGateway;
 import io.leme.launcher.flag.GatewaySettings;
-import io.leme.store.cli.MemoryWatchdog;
-import io.leme.store.cli.StopSignals;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

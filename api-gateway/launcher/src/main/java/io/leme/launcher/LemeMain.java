@@ -1,12 +1,12 @@
 package io.leme.launcher;
 
+import io.leme.common.process.MemoryWatchdog;
+import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
 import io.leme.launcher.cli.UpCommand;
 import io.leme.store.base.StoreBudget;
-import io.leme.store.cli.MemoryWatchdog;
-import io.leme.store.cli.StopSignals;
 import java.util.List;
 
 /// `leme up` and `leme env`.

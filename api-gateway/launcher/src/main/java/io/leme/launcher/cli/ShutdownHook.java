@@ -1,8 +1,8 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.store.cli.ShutdownTimeout;
-import io.leme.store.cli.StopSignals;
+import io.leme.common.process.ShutdownTimeout;
+import io.leme.common.process.StopSignals;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

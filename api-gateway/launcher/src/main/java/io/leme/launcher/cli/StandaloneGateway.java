@@ -1,12 +1,12 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.process.SystemdNotifier;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.workqueue.PeriodicTask;
-import io.leme.store.cli.SystemdNotifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.leme.launcher.cli;
 
-import io.leme.store.cli.SystemdNotifier;
+import io.leme.common.process.SystemdNotifier;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.Executors;

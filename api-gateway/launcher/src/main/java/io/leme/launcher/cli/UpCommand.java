@@ -1,6 +1,8 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.process.StandardInput;
+import io.leme.common.process.SystemdNotifier;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
@@ -23,8 +25,6 @@ import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.store.StoreServer;
 import io.leme.store.cli.MemoryDirectory;
-import io.leme.store.cli.StandardInput;
-import io.leme.store.cli.SystemdNotifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

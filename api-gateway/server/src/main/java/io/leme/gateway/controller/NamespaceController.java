@@ -1,6 +1,7 @@
 package io.leme.gateway.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceReflector;
 import io.leme.gateway.storage.ObjectWatch;

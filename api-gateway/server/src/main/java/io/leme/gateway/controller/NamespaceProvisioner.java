@@ -2,6 +2,8 @@ package io.leme.gateway.controller;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.IdempotentCreator;
+import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.User;

@@ -1,6 +1,8 @@
 package io.leme.gateway.controller;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.IdempotentCreator;
+import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.NamespaceFinalizers;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;

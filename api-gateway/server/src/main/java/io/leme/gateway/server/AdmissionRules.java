@@ -1,11 +1,11 @@
 package io.leme.gateway.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.PolicyExpressionCheck;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.policy.MutatingPolicies;
 import io.leme.gateway.admission.policy.ParameterPermissions;
 import io.leme.gateway.admission.policy.PolicyContext;
-import io.leme.gateway.admission.policy.PolicyExpressionCheck;
 import io.leme.gateway.admission.policy.ValidatingPolicies;
 import io.leme.gateway.admission.webhook.MutatingWebhooks;
 import io.leme.gateway.admission.webhook.ValidatingWebhooks;

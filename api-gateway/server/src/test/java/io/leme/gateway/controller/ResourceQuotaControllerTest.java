@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
 import io.leme.gateway.kind.BuiltInKinds;
+import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;

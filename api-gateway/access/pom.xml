@@ -1,0 +1,53 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.leme</groupId>
+    <artifactId>leme-gateway-parent</artifactId>
+    <version>${revision}</version>
+  </parent>
+
+  <artifactId>leme-gateway-access</artifactId>
+
+  <name>Leme gateway access</name>
+  <description>Authentication, authorization, audit and CEL.</description>
+
+  <properties>
+    <leme.module>io.leme.gateway.access</leme.module>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-api</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.cel</groupId>
+      <artifactId>cel</artifactId>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-machinery</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
+</project>

@@ -1,0 +1,94 @@
+package io.leme.gateway.admission.plugin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.NamespaceLifecycle;
+import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusCause;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class NamespaceLifecycleTest {
+    private final Map<String, ObjectNode> namespaces = new HashMap<>();
+    private final Map<String, ObjectNode> cache = new HashMap<>();
+    private Instant now = Instant.EPOCH;
+    private final NamespaceLifecycle plugin =
+            new NamespaceLifecycle(
+                    name -> Optional.ofNullable(cache.get(name)),
+                    name -> Optional.ofNullable(namespaces.get(name)),
+                    () -> now);
+
+    @Test
+    void theCacheIsNotBelievedForAWhileAfterADeletion() {
+        cache.put("n", AdmissionRequests.tree("{}"));
+        namespaces.put(
+                "n",
+                AdmissionRequests.tree(
+                        "{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
+        AdmissionRequest creation = AdmissionRequests.create("pods", "{}");
+        plugin.validate(creation);
+
+        plugin.validate(
+                new AdmissionRequest(
+                        AdmissionRequest.Operation.DELETE,
+                        new GroupVersionResource("", "v1", "namespaces"),
+                        new GroupVersionKind("", "v1", "Namespace"),
+                        "",
+                        "n",
+                        "",
+                        null,
+                        cache.get("n"),
+                        User.GATEWAY,
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode));
+
+        assertThatThrownBy(() -> plugin.validate(creation))
+                .hasMessageEndingWith("being terminated");
+        now = now.plusSeconds(30);
+        plugin.validate(creation);
+    }
+
+    @Test
+    void nothingIsCreatedInANamespaceThatDoesNotExist() {
+        assertThatThrownBy(() -> plugin.validate(AdmissionRequests.create("pods", "{}")))
+                .hasMessage("namespaces \"n\" not found");
+        plugin.validate(AdmissionRequests.create("namespaces", "{}"));
+    }
+
+    @Test
+    void nothingIsCreatedInATerminatingNamespaceButWhatIsThereMayChangeAndGo() {
+        namespaces.put(
+                "n",
+                AdmissionRequests.tree(
+                        "{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
+
+        assertThatThrownBy(() -> plugin.validate(AdmissionRequests.create("pods", "{}")))
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        refused ->
+                                assertThat(refused.status().details().causes())
+                                        .containsExactly(
+                                                new StatusCause(
+                                                        "NamespaceTerminating",
+                                                        "namespace n is being terminated",
+                                                        "metadata.namespace")));
+        assertThatCode(
+                        () -> {
+                            plugin.validate(AdmissionRequests.update("pods", "{}", "{}"));
+                            plugin.validate(AdmissionRequests.delete("pods", "{}"));
+                        })
+                .doesNotThrowAnyException();
+    }
+}

@@ -1,0 +1,29 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.leme</groupId>
+    <artifactId>leme-gateway-parent</artifactId>
+    <version>${revision}</version>
+  </parent>
+
+  <artifactId>leme-gateway-history</artifactId>
+
+  <name>Leme gateway history</name>
+  <description>The API group history.leme.io: past states of objects, differences and undo.</description>
+
+  <properties>
+    <leme.module>io.leme.gateway.history</leme.module>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-http</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+  </dependencies>
+</project>

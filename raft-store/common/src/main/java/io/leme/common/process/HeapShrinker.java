@@ -1,0 +1,68 @@
+package io.leme.common.process;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.function.LongSupplier;
+
+/// Decides when the heap that a peak has left goes back to the system. The serial and the parallel
+/// collector return memory only in a full collection, which an idle process never has. It pauses
+/// the process, so it is done once for each peak, when the process has been nearly idle for a
+/// while.
+final class HeapShrinker {
+    private static final String MIN_FREE = "MinHeapFreeRatio";
+    private static final String MAX_FREE = "MaxHeapFreeRatio";
+    private static final long QUIET_MILLIS = 15_000;
+
+    private static final long WORTHWHILE_BYTES = 48L << 20;
+
+    private final double quietLoad;
+    private final LongSupplier committedBytes;
+    private final Runnable shrink;
+    private long restingBytes;
+
+    private long startMillis;
+    private long startProcessorMillis;
+
+    /// @param quietLoad the part of one processor below which the process is quiet
+    HeapShrinker(double quietLoad, LongSupplier committedBytes, Runnable shrink) {
+        this.quietLoad = quietLoad;
+        this.committedBytes = committedBytes;
+        this.shrink = shrink;
+        this.restingBytes = committedBytes.getAsLong();
+    }
+
+    static HeapShrinker ofProcess(double quietLoad) {
+        return new HeapShrinker(
+                quietLoad, Runtime.getRuntime()::totalMemory, HeapShrinker::collect);
+    }
+
+    /// Leaves at most 30 % of the old generation free. The JVM refuses a minimum above the maximum,
+    /// hence the order.
+    private static void collect() {
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String min = jvm.getVMOption(MIN_FREE).getValue();
+        String max = jvm.getVMOption(MAX_FREE).getValue();
+        jvm.setVMOption(MIN_FREE, "0");
+        jvm.setVMOption(MAX_FREE, "30");
+        System.gc();
+        jvm.setVMOption(MAX_FREE, max);
+        jvm.setVMOption(MIN_FREE, min);
+    }
+
+    /// Takes the processor time of the process so far.
+    void observe(long millis, long processorMillis) {
+        boolean busy = processorMillis - startProcessorMillis > quietLoad * QUIET_MILLIS;
+        if (!busy && millis - startMillis < QUIET_MILLIS) {
+            return;
+        }
+
+        startMillis = millis;
+        startProcessorMillis = processorMillis;
+        if (!busy
+                && committedBytes.getAsLong() - restingBytes
+                        > Math.max(WORTHWHILE_BYTES, restingBytes / 4)) {
+            shrink.run();
+            restingBytes = committedBytes.getAsLong();
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package io.leme.common.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MemoryWatchdogTest {
+    @ParameterizedTest
+    @CsvSource({
+        "1000, 950, 4, true",
+        "3000, 2990, 1, true",
+        "1000, 500, 4, false",
+        "1000, 0, 0, false"
+    })
+    void thrashingIsCollectingNearlyAllTheTime(
+            long tickMillis, long collectingMillis, long collections, boolean expected) {
+        var detector = new ThrashingDetector();
+
+        assertThat(
+                        LongStream.rangeClosed(1, 7)
+                                .anyMatch(i ->
+                                        detector.isThrashing(
+                                                i * tickMillis,
+                                                i * collectingMillis,
+                                                i * collections)))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void aProcessThatWasSuspendedInACollectionIsNotThrashing() {
+        var detector = new ThrashingDetector();
+
+        assertThat(detector.isThrashing(600_000, 599_000, 1)).isFalse();
+        assertThat(detector.isThrashing(601_000, 599_300, 6)).isFalse();
+    }
+
+    @Test
+    void theHeapShrinksOnceWhenTheLoadHasEnded() {
+        var committed = new AtomicLong(80 << 20);
+        var collections = new AtomicInteger();
+        var shrinker = new HeapShrinker(0.2, committed::get, collections::incrementAndGet);
+        committed.set(800 << 20);
+
+        LongStream.rangeClosed(1, 100)
+                .forEach(second -> shrinker.observe(second * 1000, second * 500));
+        assertThat(collections).hasValue(0);
+        LongStream.rangeClosed(101, 200).forEach(second -> shrinker.observe(second * 1000, 50_000));
+        assertThat(collections).hasValue(1);
+    }
+
+    @Test
+    @Tag("process")
+    void aThreadWithoutDirectMemoryEndsTheProcess() throws Exception {
+        Process process =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:MaxDirectMemorySize=1m",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Exhausted.class.getName())
+                        .redirectErrorStream(true)
+                        .start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8))
+                .contains("leme: out of memory");
+        assertThat(process.waitFor()).isEqualTo(3);
+    }
+
+    /// Would end with 0 without the watchdog.
+    public static final class Exhausted {
+        private Exhausted() {}
+
+        public static void main(String[] arguments) throws InterruptedException {
+            MemoryWatchdog.start();
+            Thread.ofPlatform()
+                    .start(() -> ByteBuffer.allocateDirect(2 << 20).put((byte) 1))
+                    .join();
+        }
+    }
+}
