@@ -6,12 +6,18 @@ import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Loads;
+import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
 import io.leme.bench.load.StoreFiller;
 import io.leme.bench.load.TxnLoad;
+import io.leme.bench.report.Figure;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.HdrHistogram.Histogram;
 
 /// Creates the workload of a scenario, and contains those that consist of one load.
 final class Workloads {
@@ -106,6 +112,27 @@ final class Workloads {
         public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
                 throws InterruptedException {
             return RunResult.of(new LoadDriver(load, pace, phases).run(meter::start, meter::stop));
+        }
+    }
+
+    /// Workload without requests: reports how long the cluster took to start, and measures its CPU
+    /// usage when idle.
+    record StartupWorkload(LocalCluster cluster) implements Workload {
+        @Override
+        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
+                throws InterruptedException {
+            Thread.sleep(phases.warmUp());
+            meter.start();
+            Thread.sleep(phases.measure());
+            meter.stop();
+            Duration ready = cluster.readyAfter();
+            Histogram histogram = new Histogram(3);
+            histogram.recordValue(ready.toNanos());
+            Measurement once =
+                    new Measurement(1, ready.toNanos() / 1e9, histogram, 0, Optional.empty());
+            return new RunResult(0, once, Map.of())
+                    .with(Figure.READY, ready.toNanos() / 1e6)
+                    .with(Figure.IDLE_CPU, meter.cpuPercent());
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.bench.gateway;
 
+import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.gateway.http.ResponseHandler;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Phases;
 import io.leme.bench.report.Results;
@@ -81,5 +83,27 @@ public final class ColdRun {
         var phases = new Phases(Duration.ZERO, length);
         Measurement measured = session.load(requests).drive(phases, meter::start, meter::stop);
         results.add(session.server(), title, 1, meter.figures(measured), measured);
+    }
+
+    /// Requests of several sources in turn.
+    record MixedRequests(List<HttpLoad.RequestSource> sources) implements HttpLoad.RequestSource {
+        @Override
+        public void send(HttpConnections connections, int slot, long number, ResponseHandler handler) {
+            source(number).send(connections, slot, number, handler);
+        }
+
+        @Override
+        public void read(int slot, long number, String response) {
+            source(number).read(slot, number, response);
+        }
+
+        @Override
+        public int readBytes() {
+            return sources.stream().mapToInt(HttpLoad.RequestSource::readBytes).max().orElse(0);
+        }
+
+        private HttpLoad.RequestSource source(long number) {
+            return sources.get((int) (number % sources.size()));
+        }
     }
 }

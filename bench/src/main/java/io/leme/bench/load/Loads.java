@@ -1,11 +1,15 @@
 package io.leme.bench.load;
 
 import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
@@ -167,5 +171,35 @@ public final class Loads {
 
     private static PutRequest putRequest(ByteString key, ByteString value) {
         return PutRequest.newBuilder().setKey(key).setValue(value).build();
+    }
+
+    /// Reads responses as their number of bytes only, because decoding ten thousand keys would cost
+    /// this process more than sending them costs a server.
+    static final class ResponseSizeMarshaller implements MethodDescriptor.Marshaller<Long> {
+        private ResponseSizeMarshaller() {}
+
+        /// Replaces the response type of a method by the response size.
+        static <Q, A> MethodDescriptor<Q, Long> of(MethodDescriptor<Q, A> method) {
+            return method.toBuilder(method.getRequestMarshaller(), new ResponseSizeMarshaller())
+                    .build();
+        }
+
+        @Override
+        public InputStream stream(Long value) {
+            throw new UnsupportedOperationException("responses are only read");
+        }
+
+        @Override
+        public Long parse(InputStream stream) {
+            try {
+                long bytes = 0;
+                for (int left = stream.available(); left > 0; left = stream.available()) {
+                    bytes += stream.skip(left);
+                }
+                return bytes;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 }

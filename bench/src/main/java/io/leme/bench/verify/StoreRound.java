@@ -13,6 +13,7 @@ import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.fault.FaultSchedule;
 import io.leme.bench.verify.fault.SavedSnapshot;
 import io.leme.bench.verify.fault.StoreFaults;
+import io.leme.bench.verify.fault.SystemUnderFaults;
 import io.leme.bench.verify.history.History;
 import io.leme.bench.verify.history.KeyLayout;
 import io.leme.bench.verify.report.PromiseViolation;
@@ -169,5 +170,30 @@ public record StoreRound(
 
     private static String describe(FaultyClusterSettings settings) {
         return settings.size() == 1 ? "1 member" : settings.size() + " members";
+    }
+
+    /// Tells the schedule of faults what the clients of a store were served.
+    record StoreAvailability(FaultyCluster cluster, StoreFaults faults, Recording recording)
+            implements SystemUnderFaults {
+        @Override
+        public boolean isDue() {
+            return faults.allowService();
+        }
+
+        /// Ends the alarm of a disk that is no longer full, because it stays until an operator does.
+        @Override
+        public boolean servedSince(long nanos) {
+            if (recording.takeSpaceExceeded()) {
+                cluster.members().stream()
+                        .filter(member -> !member.isClaimed())
+                        .forEach(member -> new MemberCalls(member).disarmSpaceAlarms());
+            }
+            return recording.servedSince(nanos);
+        }
+
+        @Override
+        public Optional<String> unexpectedExit() throws IOException {
+            return cluster.supervise();
+        }
     }
 }

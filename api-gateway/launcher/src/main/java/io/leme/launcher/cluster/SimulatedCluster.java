@@ -1,6 +1,8 @@
 package io.leme.launcher.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.cel.DeviceSelectors;
 import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.inprocess.ServedApi;
@@ -13,13 +15,18 @@ import io.leme.machinery.clock.ClusterClock;
 import io.leme.simulation.ClusterComponents;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
+import io.leme.simulation.config.DeviceMatcher;
 import io.leme.simulation.config.GatewayFacilities;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.simulation.node.stream.SimulatedContainers;
+import io.leme.simulation.node.stream.shell.WrittenFiles;
 import java.io.IOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The simulated cluster, as an extension of a gateway in the same process.
 public record SimulatedCluster(
@@ -88,5 +95,47 @@ public record SimulatedCluster(
     @Override
     public void close() {
         components.close();
+    }
+
+    /// Evaluates selectors with the gateway's CEL, whose classes are loaded by the first call.
+    static final class LazyDeviceMatcher implements DeviceMatcher {
+        private @Nullable DeviceSelectors selectors;
+
+        @Override
+        public boolean matches(String expression, String driver, JsonNode device) {
+            return selectors().matches(expression, driver, device);
+        }
+
+        private synchronized DeviceSelectors selectors() {
+            if (selectors == null) {
+                selectors = new DeviceSelectors(System::nanoTime);
+            }
+            return selectors;
+        }
+    }
+
+    /// Lets the simulated components and the files of their containers take part in resets.
+    record SimulationReset(ClusterComponents components, SimulatedContainers containers)
+            implements ResetParticipant {
+        @Override
+        public boolean isIdle() {
+            return components.isIdle();
+        }
+
+        @Override
+        public Saved save() {
+            WrittenFiles.Saved files = containers.saveFiles();
+            return new Saved(files.bytes(), files.restore());
+        }
+
+        @Override
+        public boolean pause(Duration bound) throws InterruptedException {
+            return components.pause(bound);
+        }
+
+        @Override
+        public void resume() {
+            components.resume();
+        }
     }
 }

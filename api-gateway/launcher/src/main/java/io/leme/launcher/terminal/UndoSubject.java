@@ -3,6 +3,8 @@ package io.leme.launcher.terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.history.diff.Referent;
+import io.leme.gateway.history.diff.Referents;
 import io.leme.gateway.history.diff.UndoPlanner;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// What `leme undo` takes back: one change, or all changes of an object since a moment.
@@ -119,6 +122,36 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
                 return null;
             }
             throw refused;
+        }
+    }
+
+    /// Reads for the plan of `leme undo --to` through the API, and so with the user's rights.
+    ///
+    /// @param revision of the version that the undo brings back
+    record RemoteReferents(ClusterConnection api, ResourceTypes types, String revision)
+            implements Referents {
+        @Override
+        public Lookup now(Referent referent) {
+            return read(referent, path -> path);
+        }
+
+        @Override
+        public Lookup then(Referent referent) {
+            return read(referent, path -> HistoryClient.at(revision, path));
+        }
+
+        private Lookup read(Referent referent, UnaryOperator<ApiPath> atMoment) {
+            try {
+                return types.ofKind(referent.kind())
+                        .map(type -> atMoment.apply(type.path(referent.namespace(), referent.name())))
+                        .<Lookup>map(path -> new Lookup.Found(api.get(path)))
+                        .orElseGet(Lookup.Unknown::new);
+            } catch (RefusedRequest refused) {
+                if (TRANSIENT_CODES.contains(refused.code())) {
+                    throw refused;
+                }
+                return refused.isObjectAbsent() ? new Lookup.Absent() : new Lookup.Unknown();
+            }
         }
     }
 }

@@ -16,6 +16,9 @@ import io.leme.client.kv.RevisionBounds;
 import io.leme.client.kv.Sort;
 import io.leme.client.kv.Txn;
 import io.leme.client.kv.TxnResult;
+import io.leme.client.watch.WatchBatch;
+import io.leme.client.watch.WatchEvent;
+import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import java.time.Duration;
@@ -190,6 +193,34 @@ final class KeyQueue {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /// Waits for the deletion of the watched key.
+    static final class Deletion implements WatchListener {
+        private final CompletableFuture<Void> seen = new CompletableFuture<>();
+
+        /// Completes when the key may have been deleted.
+        CompletableFuture<Void> seen() {
+            return seen;
+        }
+
+        @Override
+        public void onEvents(WatchBatch batch) {
+            if (batch.events().stream().anyMatch(event -> event.type() == WatchEvent.Type.DELETE)) {
+                seen.complete(null);
+            }
+        }
+
+        /// The deletion may be among the compacted events.
+        @Override
+        public void onCompacted(long compactRevision) {
+            seen.complete(null);
+        }
+
+        @Override
+        public void onError(StoreException error) {
+            seen.completeExceptionally(error);
         }
     }
 }

@@ -2,17 +2,25 @@ package io.leme.client.grpc;
 
 import io.leme.client.auth.Auth;
 import io.leme.client.config.ClientSettings;
+import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.ClientContext;
 import io.leme.client.grpc.channel.UnaryCalls;
+import io.leme.client.grpc.convert.HistoryConverter;
 import io.leme.client.grpc.stream.GrpcWatches;
 import io.leme.client.grpc.stream.KeepAliveStream;
+import io.leme.client.history.ChangesPage;
+import io.leme.client.history.ChangesQuery;
 import io.leme.client.history.History;
+import io.leme.client.history.Location;
+import io.leme.client.history.Locator;
 import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.top.Top;
 import io.leme.client.watch.Watches;
+import io.leme.wire.history.HistoryGrpc;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /// Creates, connects and closes the parts of one client.
@@ -80,5 +88,26 @@ public final class Connection implements AutoCloseable {
         watches.close();
         leases.close();
         context.close();
+    }
+
+    /// Implements [History] on Leme's service of that name.
+    record GrpcHistory(UnaryCalls calls) implements History {
+        @Override
+        public CompletableFuture<Location> locateAsync(Locator locator) {
+            return calls.call(
+                    HistoryGrpc.getLocateMethod(),
+                    HistoryConverter.request(locator),
+                    CallKind.READ,
+                    HistoryConverter::location);
+        }
+
+        @Override
+        public CompletableFuture<ChangesPage> changesAsync(ChangesQuery query) {
+            return calls.call(
+                    HistoryGrpc.getChangesMethod(),
+                    HistoryConverter.request(query),
+                    CallKind.READ,
+                    HistoryConverter::page);
+        }
     }
 }

@@ -13,12 +13,14 @@ import io.opentelemetry.api.trace.StatusCode;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
+import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.exporter.otlp.trace.OtlpGrpcSpanExporter;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -131,6 +133,38 @@ public final class OtlpCallTracer implements CallTracer {
                 span.setStatus(StatusCode.ERROR);
             }
             span.end();
+        }
+    }
+
+    /// Converts monotonic times to wall-clock times, by one moment that is known in both.
+    record WallClock(Instant moment, long momentNanos) {
+
+        Instant at(long nanos) {
+            return moment.minus(Duration.ofNanos(momentNanos - nanos));
+        }
+    }
+
+    /// The headers of the W3C trace context that a client sends.
+    record TraceContextHeaders(String parent, @Nullable String state) {
+        static final TextMapGetter<TraceContextHeaders> READER = new Reader();
+
+        private static final class Reader implements TextMapGetter<TraceContextHeaders> {
+            @Override
+            public Iterable<String> keys(TraceContextHeaders trace) {
+                return List.of("traceparent", "tracestate");
+            }
+
+            @Override
+            public @Nullable String get(@Nullable TraceContextHeaders trace, String name) {
+                if (trace == null) {
+                    return null;
+                }
+                return switch (name) {
+                    case "traceparent" -> trace.parent;
+                    case "tracestate" -> trace.state;
+                    default -> null;
+                };
+            }
         }
     }
 }

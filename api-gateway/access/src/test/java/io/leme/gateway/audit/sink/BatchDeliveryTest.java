@@ -3,6 +3,7 @@ package io.leme.gateway.audit.sink;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.audit.sink.BatchBuffer.BatchThrottle;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.telemetry.AuditMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;

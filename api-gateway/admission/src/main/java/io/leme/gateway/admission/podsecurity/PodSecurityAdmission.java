@@ -14,7 +14,10 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.GoText;
+import io.leme.machinery.view.ContainerView;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -241,5 +244,28 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         }
         return new ExistingPods(namespace, pods, configuration.exemptions(), release, nanoTime)
                 .warnings(standard);
+    }
+
+    /// A change of an existing pod. Pods that violate a standard that is newer than they are can still
+    /// be labelled and deleted.
+    record PodUpdate(ObjectNode before, ObjectNode after) {
+        /// Whether it changes anything that needs a new decision: an image, or the set of containers.
+        boolean isRelevant() {
+            return ContainerView.LISTS.stream().anyMatch(this::changes);
+        }
+
+        private boolean changes(String list) {
+            JsonNode old = before.path("spec").path(list);
+            JsonNode now = after.path("spec").path(list);
+            Map<String, JsonNode> known = new HashMap<>();
+            old.forEach(container -> known.put(container.path("name").asText(""), container));
+            return old.size() != now.size()
+                    || now.valueStream().anyMatch(container -> changes(known, container));
+        }
+
+        private static boolean changes(Map<String, JsonNode> known, JsonNode container) {
+            JsonNode old = known.get(container.path("name").asText(""));
+            return old == null || !old.path("image").equals(container.path("image"));
+        }
     }
 }

@@ -4,10 +4,15 @@ import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.flow.RequestLimiter;
+import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.HttpField;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
 import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.audit.AuditFilter;
 import io.leme.gateway.http.audit.AuditIdFilter;
+import io.leme.gateway.http.request.RequestInfoParser;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.meta.release.Features;
@@ -121,5 +126,32 @@ public final class HandlerChain {
         return Filter.chain(
                 List.of(new CacheControlFilter(), new ErrorFilter(writer), new RequestInfoFilter()),
                 handler);
+    }
+
+    /// Parses the request's path and method into a [RequestInfo], before the caller is authenticated.
+    static final class RequestInfoFilter implements Filter {
+        @Override
+        public Reply handle(Exchange exchange, Handler next) {
+            Request request = exchange.request();
+            exchange.setInfo(
+                    RequestInfoParser.parse(request.method(), request.path(), request.query()));
+            return next.handle(exchange);
+        }
+    }
+
+    /// Forbids caching of replies that don't set `Cache-Control` themselves.
+    static final class CacheControlFilter implements Filter {
+        private static final String NAME = "cache-control";
+
+        @Override
+        public Reply handle(Exchange exchange, Handler next) {
+            Reply reply = next.handle(exchange);
+            for (HttpField field : reply.fields()) {
+                if (field.name().equals(NAME)) {
+                    return reply;
+                }
+            }
+            return reply.with(NAME, "no-cache, private");
+        }
     }
 }

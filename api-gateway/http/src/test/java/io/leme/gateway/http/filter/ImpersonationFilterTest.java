@@ -9,6 +9,7 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.filter.HandlerChain.RequestInfoFilter;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.release.KubernetesRelease;

@@ -7,6 +7,7 @@ import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.filter.HandlerChain.RequestInfoFilter;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.List;

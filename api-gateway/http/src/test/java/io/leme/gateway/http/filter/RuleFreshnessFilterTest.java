@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.filter.HandlerChain.RequestInfoFilter;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;

@@ -1,13 +1,16 @@
 package io.leme.launcher.flag.release;
 
 import io.leme.common.syntax.GoBoolean;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.release.GateTable;
 import io.leme.machinery.meta.release.KubernetesRelease;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -138,6 +141,37 @@ public final class FeatureGatesFlag {
         if (idle != null) {
             notices.accept(
                     "no effect on what an API server allows or serves: " + String.join(", ", idle));
+        }
+    }
+
+    /// What the gateway does about a gate that is not at its default, from the table `gate-support.txt`
+    /// beside this class.
+    enum GateSupport {
+        /// It behaves as kube-apiserver does.
+        WORKS,
+        /// The gate changes nothing that an API server allows or serves.
+        NO_EFFECT,
+        /// It would allow or serve something else than kube-apiserver.
+        MISSING;
+
+        /// @param features with all gates at their defaults
+        /// @return for each gate that the table lists
+        static Map<String, GateSupport> load(Features features) {
+            Map<String, GateSupport> gates = new HashMap<>();
+            GateSupport support = MISSING;
+            for (String line :
+                    features.select(BundledText.read(GateSupport.class, "gate-support.txt"))
+                            .lines()
+                            .toList()) {
+                if (line.startsWith(" ")) {
+                    for (String gate : line.strip().split(" ")) {
+                        gates.put(gate, support);
+                    }
+                } else {
+                    support = valueOf(line.replace('-', '_').toUpperCase(Locale.ROOT));
+                }
+            }
+            return gates;
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.flag.release.FeatureGatesFlag.GateSupport;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;

@@ -3,6 +3,7 @@ package io.leme.gateway.kind.network;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
+import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.ServiceType;
 import io.leme.machinery.view.ServiceView;
 import java.util.List;
@@ -108,5 +109,11 @@ final class ServiceTypes {
                 && !balancer.value().equals(current.path(balancer.name()))) {
             balancer.invalid("may not change once set");
         }
+    }
+
+    /// Whether a node sends the traffic of a service to all endpoints or only to its own.
+    enum TrafficPolicy implements ApiEnum {
+        CLUSTER,
+        LOCAL
     }
 }

@@ -3,12 +3,15 @@ package io.leme.simulation.node.stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.option.PodLogOptions;
 import io.leme.machinery.view.RestartPolicy;
+import io.leme.simulation.node.stream.shell.ShellClock;
 import io.leme.simulation.node.stream.shell.ShellStatement;
 import io.leme.simulation.node.stream.shell.SimulatedShell;
 import io.leme.simulation.node.stream.shell.Stdio;
 import io.leme.simulation.node.stream.shell.WrittenFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,5 +111,29 @@ public final class SimulatedContainers {
     /// Empty if nothing listens on the port now.
     public Optional<SimulatedPort> connect(ObjectNode pod, int port) {
         return pods.current(pod).flatMap(current -> SimulatedPort.find(current, port));
+    }
+
+    /// The time of a command that a client runs: cluster time, while the container runs.
+    record LiveClock(PodContainer container, CurrentPods pods) implements ShellClock {
+        @Override
+        public Instant now() {
+            return pods.clock().instant();
+        }
+
+        /// False also if the container has restarted since the command began.
+        @Override
+        public boolean isRunning() {
+            return pods.current(container)
+                    .filter(now -> now.isRunning() && now.runId().equals(container.runId()))
+                    .isPresent();
+        }
+
+        @Override
+        public void sleep(Duration time) throws InterruptedException {
+            Instant end = now().plus(time);
+            while (now().isBefore(end) && isRunning()) {
+                Thread.sleep(CurrentPods.POLL_INTERVAL);
+            }
+        }
     }
 }

@@ -16,6 +16,7 @@ import io.leme.client.kv.RangeResult;
 import io.leme.client.kv.Txn;
 import io.leme.client.kv.TxnResult;
 import io.leme.client.watch.WatchRequest;
+import io.leme.client.watch.Watcher;
 import io.leme.gateway.storage.WriteAuthor;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
@@ -240,5 +241,23 @@ public final class EtcdKeySpace implements KeySpace {
         return reason == ErrorReason.REQUEST_TOO_LARGE
                 ? StorageFailure.Kind.TOO_LARGE
                 : StorageFailure.Kind.BROKEN;
+    }
+
+    /// A feed of a key space, backed by a watcher of the store's client.
+    ///
+    /// @param watcher resumes automatically after a broken connection
+    /// @param progress whether progress requests to the store are reliable
+    record EtcdFeed(Watcher watcher, ProgressSupport progress) implements KeySpace.Feed {
+        @Override
+        public void requestProgress() {
+            if (progress.isReliable()) {
+                watcher.requestProgress();
+            }
+        }
+
+        @Override
+        public void close() {
+            watcher.close();
+        }
     }
 }

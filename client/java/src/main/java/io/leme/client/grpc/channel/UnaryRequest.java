@@ -2,6 +2,8 @@ package io.leme.client.grpc.channel;
 
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
@@ -244,6 +246,27 @@ final class UnaryRequest<ReqT, RespT, T> {
             } else {
                 succeed(received);
             }
+        }
+    }
+
+    /// Records whether the headers of one call were written to the connection. Until then no server can
+    /// have acted on the call, because nothing else of it is sent before them.
+    static final class SentHeadersTracer extends ClientStreamTracer.Factory {
+        private volatile boolean sent;
+
+        boolean isSent() {
+            return sent;
+        }
+
+        @Override
+        public ClientStreamTracer newClientStreamTracer(
+                ClientStreamTracer.StreamInfo info, Metadata headers) {
+            return new ClientStreamTracer() {
+                @Override
+                public void outboundHeaders() {
+                    sent = true;
+                }
+            };
         }
     }
 }

@@ -15,8 +15,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -209,5 +211,33 @@ public final class PrefixRestore {
         }
         return new KeyInterval(
                 prefix.isEmpty() ? prefix.successor() : prefix, KeyInterval.OPEN_END);
+    }
+
+    /// The keys of a range in the running store, in order, read a page at a time. Each page is of the
+    /// store's latest revision, so a compaction can't end a long comparison.
+    static final class LiveKeys {
+        private final TargetStore store;
+        private final Deque<VersionedKeyValue> page = new ArrayDeque<>();
+        private KeyInterval rest;
+        private boolean ended;
+
+        LiveKeys(TargetStore store, KeyInterval range) {
+            this.store = store;
+            this.rest = range;
+        }
+
+        /// Takes the next key, if there is one and it is wanted.
+        Optional<VersionedKeyValue> takeIf(Predicate<Bytes> wanted) throws IOException {
+            if (page.isEmpty() && !ended) {
+                page.addAll(store.firstKeys(rest));
+                ended = page.isEmpty();
+                if (!ended) {
+                    rest = new KeyInterval(page.getLast().key().successor(), rest.end());
+                }
+            }
+            return !ended && wanted.test(page.getFirst().key())
+                    ? Optional.of(page.remove())
+                    : Optional.empty();
+        }
     }
 }

@@ -7,13 +7,16 @@ import io.grpc.StatusException;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.base.BytePool;
+import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
+import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.KeySink;
+import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
 import io.leme.store.rpc.call.CallerCredentials;
@@ -21,6 +24,7 @@ import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.RequestConverter;
+import io.leme.store.rpc.convert.ResponseConverter;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.service.Caller;
@@ -29,7 +33,9 @@ import io.leme.store.service.KeyValueOperations;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.ResponseHeader;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -243,5 +249,29 @@ public final class RangeHandler {
                 || request.getMaxModRevision() != 0
                 || request.getMinCreateRevision() != 0
                 || request.getMaxCreateRevision() != 0;
+    }
+
+    /// Collects the keys of a range for a client in this process, which gets the message itself. So a
+    /// large value stays in the array into which it was read.
+    static final class RangeResponseBuilder implements KeySink {
+        private final RangeResponse.Builder response = RangeResponse.newBuilder();
+
+        @Override
+        public void take(Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
+            add(new VersionedKeyValue(key, Bytes.from(value), create, mod, version, lease));
+        }
+
+        @Override
+        public void take(Bytes key, StoredVersion version) {
+            add(version.toKeyValue(key));
+        }
+
+        private void add(VersionedKeyValue kv) {
+            response.addKvs(ResponseConverter.keyValue(kv));
+        }
+
+        RangeResponse build(ResponseHeader header, Result.Ranged rest) {
+            return response.setHeader(header).setMore(rest.more()).setCount(rest.count()).build();
+        }
     }
 }

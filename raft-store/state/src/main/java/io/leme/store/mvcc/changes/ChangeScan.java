@@ -1,6 +1,7 @@
 package io.leme.store.mvcc.changes;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -16,8 +17,12 @@ import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -179,5 +184,33 @@ public final class ChangeScan {
         boolean known =
                 !changes.isEmpty() && changes.getLast().event().kv().modRevision() == version.mod();
         return known ? changes.getLast().stamp() : stamps.of(version.mod());
+    }
+
+    /// The keys of several ranges, which may overlap.
+    static final class KeyUnion {
+        /// The first key of each range to its upper bound, if it has one. The ranges are disjoint.
+        private final NavigableMap<Bytes, Optional<Bytes>> ranges = new TreeMap<>();
+
+        KeyUnion(List<KeyInterval> keys) {
+            keys.stream()
+                    .filter(range -> !range.isEmpty())
+                    .sorted(Comparator.comparing(KeyInterval::from))
+                    .forEach(this::add);
+        }
+
+        private void add(KeyInterval range) {
+            Optional<Bytes> until = range.upperBound();
+            if (!contains(range.from())) {
+                ranges.put(range.from(), until);
+            } else if (until.isEmpty() || !contains(until.get())) {
+                ranges.put(ranges.lastKey(), until);
+            }
+        }
+
+        boolean contains(Bytes key) {
+            Map.Entry<Bytes, Optional<Bytes>> range = ranges.floorEntry(key);
+            return range != null
+                    && (range.getValue().isEmpty() || key.compareTo(range.getValue().get()) < 0);
+        }
     }
 }
