@@ -28,6 +28,10 @@
     <allow pkg="com.sun.management"/>
   </subpackage>
 
+  <subpackage name="cli">
+    <allow pkg="io.leme.common.syntax"/>
+  </subpackage>
+
   <subpackage name="time">
     <allow pkg="io.leme.common.syntax"/>
   </subpackage>
