@@ -57,7 +57,7 @@ public record SimulatedCluster(
                 SimulationAdapter.of(api.catalog(), clock, localPorts::find),
                 new SimulationApi(api, clock),
                 components.services(localPorts, settings.strict()),
-                new LocalPortAdmission(api.authorizer(), seal));
+                new LocalPortPlugin(api.authorizer(), seal));
     }
 
     /// Starts the cluster's components.

@@ -36,7 +36,7 @@ class LocalPortAdmissionTest {
     private static final User EDITOR = User.authenticated("editor", "", List.of());
 
     private final LocalPortSeal seal = new LocalPortSeal(() -> Optional.of(new byte[] {1}));
-    private final LocalPortAdmission plugin = new LocalPortAdmission(new MastersOnly(), seal);
+    private final LocalPortPlugin plugin = new LocalPortPlugin(new MastersOnly(), seal);
     private final List<String> warnings = new ArrayList<>();
     private Consumer<ObjectNode> webhook = _ -> {};
 

@@ -1,34 +1,50 @@
-package io.leme.launcher.cluster;
+package io.leme.simulation.backend;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionPlugin;
-import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.MutationRounds;
-import io.leme.gateway.authz.Action;
-import io.leme.gateway.authz.Authorizer;
-import io.leme.gateway.authz.Decision;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ContainerView;
-import io.leme.simulation.backend.LocalPortList;
-import io.leme.simulation.backend.LocalPortSeal;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Lets only administrators set the annotation `local-ports`, and seals what they set. An
+/// Allows only administrators to set the annotation `local-ports`, and adds a [LocalPortSeal]. An
 /// administrator is a user who may do every verb on every resource of the cluster.
 ///
 /// A write that leaves the value as it is keeps the old seal, whoever sends it. So nobody seals by
 /// accident what another has stored through a gateway without this plugin.
-record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements AdmissionPlugin {
+///
+/// @param mayDoEverything asks the gateway's authorizer
+public record LocalPortAdmission(Predicate<User> mayDoEverything, LocalPortSeal seal) {
     private static final String PORTS = LocalPortList.ANNOTATION;
     private static final String SEAL = LocalPortSeal.ANNOTATION;
-    private static final Action EVERYTHING = new Action.OnResource("*", "*", "*", "", "", "");
+
+    /// The parts of an admission request that matter here.
+    ///
+    /// @param object null for a deletion
+    /// @param oldObject null for a creation
+    public record Write(
+            GroupVersionResource resource,
+            GroupVersionKind kind,
+            String namespace,
+            String name,
+            @Nullable ObjectNode object,
+            @Nullable ObjectNode oldObject,
+            User requester,
+            Consumer<String> warnings) {
+        ApiException forbidden(String why) {
+            return ApiErrors.forbidden(resource.groupResource(), name, why);
+        }
+    }
 
     /// What the annotation means on the objects of a kind.
     private enum Role {
@@ -44,12 +60,11 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
         NONE
     }
 
-    /// Runs before the webhooks, and only once, so that nothing that they add is sealed.
-    @Override
-    public void mutate(AdmissionRequest request, MutationRounds rounds) {
+    /// Must run before the webhooks, and only once, so that nothing that they add is sealed.
+    public void mutate(Write request) {
         ObjectNode object = request.object();
         Role role = role(request.kind());
-        if (object == null || rounds.isSecond()) {
+        if (object == null) {
             return;
         }
         if (role == Role.BEARER) {
@@ -61,7 +76,7 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
         }
     }
 
-    private void sealOrKeep(AdmissionRequest request, ObjectNode object) {
+    private void sealOrKeep(Write request, ObjectNode object) {
         JsonNode value = annotation(object, PORTS);
         if (value.isMissingNode()) {
             if (!annotation(object, SEAL).isMissingNode()) {
@@ -82,7 +97,7 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
         }
     }
 
-    private void keepSeal(AdmissionRequest request, ObjectNode object) {
+    private void keepSeal(Write request, ObjectNode object) {
         JsonNode old = annotation(request.oldObject(), SEAL);
         if (old.isMissingNode()) {
             annotations(object).remove(SEAL);
@@ -94,14 +109,12 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
                     .accept(
                             "the annotation "
                                     + PORTS
-                                    + " has no effect, because it"
-                                    + " has no valid seal: as an administrator, remove it and"
-                                    + " set it again");
+                                    + " has no effect unless an administrator set it:"
+                                    + " as an administrator, remove it and set it again");
         }
     }
 
-    @Override
-    public void validate(AdmissionRequest request) {
+    public void validate(Write request) {
         ObjectNode object = request.object();
         Role role = role(request.kind());
         if (object == null || role == Role.NONE) {
@@ -150,16 +163,15 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
     }
 
     /// Refuses the gateway's own user too, because it writes on behalf of others.
-    private void requireAdministrator(AdmissionRequest request) {
+    private void requireAdministrator(Write request) {
         User user = request.requester();
-        if (user.equals(User.GATEWAY)
-                || !(authorizer.decide(user, EVERYTHING) instanceof Decision.Allowed)) {
+        if (user.equals(User.GATEWAY) || !mayDoEverything.test(user)) {
             throw request.forbidden(
                     "only an administrator of the cluster may set the annotation " + PORTS);
         }
     }
 
-    private static void requireValid(AdmissionRequest request, ObjectNode object) {
+    private static void requireValid(Write request, ObjectNode object) {
         String value = annotation(object, PORTS).asText();
         try {
             if (request.name().isEmpty()) {
@@ -172,7 +184,9 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
                 }
             }
         } catch (IllegalArgumentException invalid) {
-            throw request.invalid(
+            throw ApiErrors.invalid(
+                    request.kind().groupKind(),
+                    request.name(),
                     List.of(
                             FieldError.invalid(
                                     "metadata.annotations[" + PORTS + "]",
@@ -197,11 +211,11 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
                         .anyMatch(each -> each.path("name").asText().equals(port));
     }
 
-    private boolean isSealed(AdmissionRequest request, ObjectNode object) {
+    private boolean isSealed(Write request, ObjectNode object) {
         return seal.isOn(ObjectMeta.of(object), request.kind().kind(), name(request));
     }
 
-    private boolean isOfOwner(AdmissionRequest request, ObjectNode replicaSet) {
+    private boolean isOfOwner(Write request, ObjectNode replicaSet) {
         return replicaSet
                 .at("/metadata/ownerReferences")
                 .valueStream()
@@ -215,12 +229,12 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
                                         new NamespacedName(request.namespace(), owner)));
     }
 
-    private static NamespacedName name(AdmissionRequest request) {
+    private static NamespacedName name(Write request) {
         return new NamespacedName(request.namespace(), request.name());
     }
 
     /// Whether the request sets the annotation to a value that it did not have.
-    private static boolean isChanged(AdmissionRequest request) {
+    private static boolean isChanged(Write request) {
         JsonNode value = annotation(request.object(), PORTS);
         return !value.isMissingNode() && !value.equals(annotation(request.oldObject(), PORTS));
     }
