@@ -60,7 +60,7 @@
   </subpackage>
 
   <subpackage name="inprocess">
-    <allow class="io.leme.gateway.http.body.ListDocument"/>
+    <allow class="io.leme.gateway.http.resource.ListDocument"/>
     <allow pkg="io.leme.gateway.audit"/>
     <allow pkg="io.leme.gateway.admission"/>
     <allow pkg="io.leme.gateway.authz"/>
@@ -160,7 +160,7 @@
     <allow pkg="io.leme.gateway.storage"/>
 
     <subpackage name="store">
-      <allow class="io.leme.gateway.http.audit.SourceIps"/>
+      <allow class="io.leme.gateway.http.filter.SourceIps"/>
       <allow pkg="io.leme.gateway.telemetry"/>
     </subpackage>
   </subpackage>

@@ -4,14 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.outbound.HttpUrl;
-import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -56,28 +53,19 @@ record RemoteCollection(RemoteClient client, ResourceDefinition definition, Stri
     /// @return the response; empty if what was asked for does not exist
     private ObjectNode send(String method, String suffix) {
         String target =
-                client.api().path()
-                        + "/namespaces"
+                "/namespaces"
                         + segment(namespace)
                         + segment(definition.resource().resource())
                         + suffix;
-        try {
-            OutboundResponse<byte[]> answer =
-                    client.send(
-                            client.request(target).withMethod(method, List.of()),
-                            RemoteClient.MAX_DOCUMENT_BYTES);
-            boolean empty =
-                    answer.status() == StatusReason.NOT_FOUND.code()
-                            || RemoteClient.body(answer).length == 0;
-            return empty
-                    ? JsonNodeFactory.instance.objectNode()
-                    : JsonText.parseStored(answer.body());
-        } catch (IOException failure) {
-            throw ApiErrors.serviceUnavailable(client.api().name() + ": " + failure.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw ApiErrors.timeout("the aggregated API server did not answer in time");
-        }
+        return client.call(
+                method,
+                target,
+                RemoteClient.AGGREGATOR,
+                answer ->
+                        answer.status() == StatusReason.NOT_FOUND.code()
+                                        || RemoteClient.body(answer).length == 0
+                                ? JsonNodeFactory.instance.objectNode()
+                                : JsonText.parseStored(answer.body()));
     }
 
     private static String segment(String name) {

@@ -74,8 +74,7 @@ public final class RemoteConnections {
                     request(network.address(), !api.insecure(), target);
             case ServiceBackend.LocalProgram program -> request(program.address(), false, target);
             case ServiceBackend.SimulatedPod _ ->
-                    throw new IOException(
-                            "only simulated pods stand behind " + api.service().authority());
+                    throw new IOException(api.service().authority() + " has only simulated pods");
         };
     }
 

@@ -18,24 +18,15 @@ public record RemoteReader(RemoteServers servers) implements AggregatedApis {
     public Optional<ObjectNode> get(User user, GroupVersion version, String target) {
         return servers.find(version)
                 .filter(server -> server.availability().equals(Availability.PASSED))
-                .map(server ->
-                        get(new RemoteClient(server.api(), server.connections()), user, target));
+                .map(server -> new RemoteClient(server.api(), server.connections()))
+                .map(client -> client.call("GET", target, user, RemoteReader::read));
     }
 
-    private static ObjectNode get(RemoteClient client, User user, String target) {
-        try {
-            var request = client.request(client.api().path() + target, user.name(), user.groups());
-            OutboundResponse<byte[]> answer = client.send(request, RemoteClient.MAX_DOCUMENT_BYTES);
-            if (answer.status() != OK) {
-                throw ApiErrors.unknown(refusal(answer));
-            }
-            return JsonText.parseStored(answer.body());
-        } catch (IOException failure) {
-            throw ApiErrors.serviceUnavailable(client.api().name() + ": " + failure.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw ApiErrors.timeout("the aggregated API server did not answer in time");
+    private static ObjectNode read(OutboundResponse<byte[]> answer) throws IOException {
+        if (answer.status() != OK) {
+            throw ApiErrors.unknown(refusal(answer));
         }
+        return JsonText.parseStored(answer.body());
     }
 
     /// The message of the Status in the response, if it has one.

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The aggregated API servers, from the `APIService` objects that are put here. Says in each
-/// whether its server answers.
+/// The aggregated API servers, one for each `APIService`. Keeps their condition `Available`
+/// current.
 ///
 /// Threads: any.
 public final class RemoteServers implements RuleSink, AutoCloseable {
@@ -140,7 +140,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
                     object -> availability.writeTo(object, clock.instant()));
         } catch (ApiException failure) {
             LOG.warn(
-                    "Can't say in {} whether its server answers: {}",
+                    "Can't update the status of APIService {}: {}",
                     api.name(),
                     failure.status().message());
         }

@@ -18,7 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/// A rule that is in force: its picks, and the faults that it has injected.
+/// An active FaultRule: decides which targets get a fault, and logs the injected faults.
 ///
 /// Threads: any, event loops too; the lock is never held for long.
 final class ActiveRule {

@@ -31,17 +31,9 @@ import java.util.function.Supplier;
 ///
 /// A delay happens here, before the request has a seat or is charged for its work, so that it slows
 /// nobody else. All other faults happen after authorization.
-public final class FaultInjector implements RequestInterceptor {
-    private final FaultRules rules;
-    private final Supplier<ResourceCatalog> catalog;
-    private final ObjectDecoder decoder;
-
-    public FaultInjector(
-            FaultRules rules, Supplier<ResourceCatalog> catalog, ObjectDecoder decoder) {
-        this.rules = rules;
-        this.catalog = catalog;
-        this.decoder = decoder;
-    }
+public record FaultInjector(
+        FaultRules rules, Supplier<ResourceCatalog> catalog, ObjectDecoder decoder)
+        implements RequestInterceptor {
 
     @Override
     public void intercept(Exchange exchange) {

@@ -1,10 +1,10 @@
 package io.leme.gateway.fault;
 
 import io.leme.gateway.registry.memory.StrictField;
+import io.leme.machinery.view.ApiEnum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The `spec` of a rule.
 ///
@@ -43,18 +43,14 @@ record FaultSpec(
     }
 
     private static Optional<FaultType> fault(StrictField field) {
-        List<String> texts = Stream.of(FaultType.values()).map(FaultType::text).toList();
-        for (FaultType each : FaultType.values()) {
-            if (each.text().equals(field.value().asText(""))) {
-                return Optional.of(each);
-            }
-        }
-        if (field.isPresent()) {
-            field.notSupported(texts);
-        } else {
+        List<String> texts = ApiEnum.texts(FaultType.values());
+        Optional<FaultType> fault = ApiEnum.of(FaultType.class, field.value());
+        if (!field.isPresent()) {
             field.required("one of " + String.join(", ", texts));
+        } else if (fault.isEmpty()) {
+            field.notSupported(texts);
         }
-        return Optional.empty();
+        return fault;
     }
 
     private static Duration duration(StrictField field, FaultType fault) {

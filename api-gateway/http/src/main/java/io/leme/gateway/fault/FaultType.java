@@ -1,39 +1,32 @@
 package io.leme.gateway.fault;
 
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.machinery.view.ApiEnum;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// The values of `spec.fault`.
-enum FaultType {
-    CONFLICT("Conflict", "update", "patch", "delete"),
-    TOO_MANY_REQUESTS("TooManyRequests"),
-    INTERNAL_ERROR("InternalError"),
-    DELAY("Delay"),
-    TIMEOUT_AFTER_WRITE(
-            "TimeoutAfterWrite", "create", "update", "patch", "delete", "deletecollection"),
-    STALE_READ("StaleRead", "get", "list"),
-    WATCH_LAG("WatchLag", "watch"),
-    WATCH_BREAK("WatchBreak", "watch"),
-    WATCH_EXPIRED("WatchExpired", "watch"),
-    LOST_LEASE("LostLease", "update", "patch"),
+enum FaultType implements ApiEnum {
+    CONFLICT("update", "patch", "delete"),
+    TOO_MANY_REQUESTS,
+    INTERNAL_ERROR,
+    DELAY,
+    TIMEOUT_AFTER_WRITE("create", "update", "patch", "delete", "deletecollection"),
+    STALE_READ("get", "list"),
+    WATCH_LAG("watch"),
+    WATCH_BREAK("watch"),
+    WATCH_EXPIRED("watch"),
+    LOST_LEASE("update", "patch"),
     /// See [ChaosMix].
-    CHAOS("Chaos");
-
-    private final String text;
+    CHAOS;
 
     @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.
     private final List<String> verbs;
 
     /// @param verbs that can have the fault; none for all
-    FaultType(String text, String... verbs) {
-        this.text = text;
+    FaultType(String... verbs) {
         this.verbs = verbs.length == 0 ? ResourceDefinition.ALL_VERBS : List.of(verbs);
-    }
-
-    String text() {
-        return text;
     }
 
     List<String> verbs() {

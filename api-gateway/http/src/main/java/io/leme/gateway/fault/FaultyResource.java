@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// Stands in for the resource of one request, and injects the faults of that request.
+/// Wraps the resource of one request, and injects the faults of that request.
 ///
 /// @param real the requested resource
 record FaultyResource(Resource real, FaultTarget target, FaultRules rules) implements Resource {

@@ -8,8 +8,6 @@
 /// watch never skips or reorders an event: it holds one back, or ends before it. Requests from
 /// within the process and for the group of the rules are never affected. Without rules, a request
 /// or an event costs one volatile read.
-///
-/// Called by the handler chain, through the extension of a gateway.
 @NullMarked
 package io.leme.gateway.fault;
 

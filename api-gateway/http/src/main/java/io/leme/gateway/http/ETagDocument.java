@@ -1,14 +1,12 @@
 package io.leme.gateway.http;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.leme.common.digest.Digests;
 import java.util.HexFormat;
 import java.util.List;
 
 /// A document with an `ETag`, so that clients can revalidate their copy instead of loading it
 /// again.
 public final class ETagDocument {
-    private static final int OK = 200;
     private static final int NOT_MODIFIED = 304;
 
     private final String contentType;
@@ -19,7 +17,7 @@ public final class ETagDocument {
     public ETagDocument(String contentType, byte[] body) {
         this.contentType = contentType;
         this.body = body;
-        this.tag = hash(body);
+        this.tag = HexFormat.of().withUpperCase().formatHex(Digests.sha512().digest(body));
     }
 
     /// The SHA-512 of the content in upper-case hexadecimal, as in Kubernetes.
@@ -34,15 +32,6 @@ public final class ETagDocument {
         if (exchange.request().header("if-none-match").contains(quoted)) {
             return new Reply.Full(NOT_MODIFIED, fields, new byte[0]);
         }
-        return new Reply.Full(OK, fields, body).with("content-type", contentType);
-    }
-
-    private static String hash(byte[] body) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-512").digest(body);
-            return HexFormat.of().withUpperCase().formatHex(hash);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-512", e);
-        }
+        return new Reply.Full(Reply.OK, fields, body).with("content-type", contentType);
     }
 }

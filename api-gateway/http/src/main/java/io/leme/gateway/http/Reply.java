@@ -8,6 +8,13 @@ import java.util.Optional;
 
 /// An HTTP response.
 public sealed interface Reply {
+    int SWITCHING_PROTOCOLS = 101;
+    int OK = 200;
+    int CREATED = 201;
+    int NO_CONTENT = 204;
+    int MOVED_PERMANENTLY = 301;
+    int FIRST_ERROR = 400;
+
     /// HTTP status code.
     int code();
 
@@ -77,7 +84,6 @@ public sealed interface Reply {
     ///
     /// @param session speaks that protocol after the header has been sent
     record Upgrade(List<HttpField> fields, Session session) implements Reply {
-        private static final int SWITCHING_PROTOCOLS = 101;
 
         public Upgrade {
             fields = List.copyOf(fields);

@@ -1,6 +1,6 @@
 package io.leme.gateway.http;
 
-import io.leme.gateway.http.request.NegotiatedMediaType;
+import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.util.List;
@@ -11,18 +11,14 @@ public final class StatusReply {
 
     /// A Status as JSON.
     public static Reply.Full json(ApiStatus status) {
-        return of(
-                status,
-                NegotiatedMediaType.Encoding.JSON,
-                JsonText.line(JsonText.compact(status.toJson())));
+        return of(status, BodyFormat.JSON, JsonText.line(JsonText.compact(status.toJson())));
     }
 
     /// An encoded Status. The delay after which the client should retry is repeated in the
     /// `Retry-After` header.
     ///
     /// @param body the Status in the given encoding
-    public static Reply.Full of(
-            ApiStatus status, NegotiatedMediaType.Encoding encoding, byte[] body) {
+    public static Reply.Full of(ApiStatus status, BodyFormat encoding, byte[] body) {
         Reply.Full reply =
                 new Reply.Full(
                         status.code(),

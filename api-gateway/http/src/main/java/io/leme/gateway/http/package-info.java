@@ -9,8 +9,6 @@
 /// so filters and handlers are plain blocking code and can be tested without a port. Watches of
 /// complete objects are the exception: event loops write them, because a thousand watchers would be
 /// a thousand threads to wake.
-///
-/// Assembled by the server wiring.
 @NullMarked
 package io.leme.gateway.http;
 

@@ -18,16 +18,8 @@ import io.leme.machinery.meta.option.WriteOptions;
 
 /// Records the writes that the gateway's controllers make by calling a resource directly. They are
 /// not authorized, so their events have no decision.
-public final class AuditedWrites implements Resource {
+public record AuditedWrites(Resource resource, AuditTrail trail) implements Resource {
     private static final String USER_AGENT = "leme";
-
-    private final Resource resource;
-    private final AuditTrail trail;
-
-    private AuditedWrites(Resource resource, AuditTrail trail) {
-        this.resource = resource;
-        this.trail = trail;
-    }
 
     /// Audits the writes of the gateway's controllers. Costs nothing if audit is off.
     public static WriteAudit to(AuditTrail trail) {

@@ -6,7 +6,7 @@ import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.audit.AuditedObject;
 import io.leme.gateway.audit.AuditedRequest;
 import io.leme.gateway.audit.RequestAudit;
-import io.leme.gateway.http.body.ListDocument;
+import io.leme.gateway.http.resource.ListDocument;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;

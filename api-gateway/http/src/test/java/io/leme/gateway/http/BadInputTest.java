@@ -28,6 +28,7 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
+import io.leme.machinery.meta.release.Features;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -98,7 +99,9 @@ class BadInputTest {
                                 deadlines,
                                 clock),
                         metrics,
-                        writer);
+                        writer,
+                        Features.STANDARD,
+                        Optional.empty());
     }
 
     /// Anew for each test, because some delete all objects.

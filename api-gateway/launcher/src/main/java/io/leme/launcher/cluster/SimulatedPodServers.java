@@ -6,7 +6,7 @@ import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.http.wire.HttpResponder;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.simulation.network.proxy.PodServers;
+import io.leme.simulation.network.PodServers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -51,6 +51,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.Identity;
@@ -197,7 +198,9 @@ final class StreamingGateway implements AutoCloseable {
                         deadlines,
                         Clock.systemUTC()),
                 new RequestMetrics(() -> 0),
-                new ProtobufWriter(SCHEMAS.builtIn()));
+                new ProtobufWriter(SCHEMAS.builtIn()),
+                Features.STANDARD,
+                Optional.empty());
     }
 
     String authority() {

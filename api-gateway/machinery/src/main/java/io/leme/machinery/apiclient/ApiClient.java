@@ -35,6 +35,11 @@ public final class ApiClient {
         return unless(StatusReason.NOT_FOUND, () -> object(new ApiRequest.Get(kind, name, "")));
     }
 
+    /// Like [#find]; also empty if another object has the name now.
+    public Optional<KubeObject> reread(KubeObject object) {
+        return find(object.kind(), object.key()).filter(found -> found.uid().equals(object.uid()));
+    }
+
     /// Lists the most recent state from the server.
     ///
     /// @param namespace empty for all namespaces, and for a cluster-scoped kind
@@ -45,6 +50,11 @@ public final class ApiClient {
     /// Finds a built-in or custom kind by discovery.
     public Optional<ApiKind> discover(String apiVersion, String kind) {
         return transport.discover(apiVersion, kind);
+    }
+
+    /// Empty if the server does not serve the kind.
+    public Optional<ApiKind> discover(ApiKind kind) {
+        return discover(kind.apiVersion(), kind.kind());
     }
 
     public KubeObject create(ApiKind kind, ObjectNode object) {
@@ -124,10 +134,8 @@ public final class ApiClient {
             transport.send(new ApiRequest.Delete(object.kind(), object.key(), options));
             return true;
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND) || failure.is(StatusReason.CONFLICT)) {
-                return false;
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
+            return false;
         }
     }
 
@@ -137,10 +145,8 @@ public final class ApiClient {
         try {
             return Optional.of(request.get());
         } catch (ApiException failure) {
-            if (failure.is(expected)) {
-                return Optional.empty();
-            }
-            throw failure;
+            failure.throwUnless(expected);
+            return Optional.empty();
         }
     }
 

@@ -10,6 +10,8 @@ import io.leme.machinery.meta.ObjectMeta;
 /// @param group empty for the core group
 /// @param resource plural, lower case
 public record ApiKind(String group, String version, String kind, String resource) {
+    public static final String RBAC = "rbac.authorization.k8s.io";
+
     public static final ApiKind POD = v1("", "Pod", "pods");
     public static final ApiKind NODE = v1("", "Node", "nodes");
     public static final ApiKind NAMESPACE = v1("", "Namespace", "namespaces");
@@ -41,6 +43,11 @@ public record ApiKind(String group, String version, String kind, String resource
             v1("storage.k8s.io", "StorageClass", "storageclasses");
     public static final ApiKind SIGNING_REQUEST =
             v1("certificates.k8s.io", "CertificateSigningRequest", "certificatesigningrequests");
+    public static final ApiKind ROLE = v1(RBAC, "Role", "roles");
+    public static final ApiKind ROLE_BINDING = v1(RBAC, "RoleBinding", "rolebindings");
+    public static final ApiKind CLUSTER_ROLE = v1(RBAC, "ClusterRole", "clusterroles");
+    public static final ApiKind CLUSTER_ROLE_BINDING =
+            v1(RBAC, "ClusterRoleBinding", "clusterrolebindings");
     public static final ApiKind AUTOSCALER =
             new ApiKind("autoscaling", "v2", "HorizontalPodAutoscaler", "horizontalpodautoscalers");
     public static final ApiKind POD_METRICS =

@@ -1,4 +1,5 @@
-/// What any part of the gateway may add to the audit event of the request that it works on.
+/// Audit levels, and the annotations that any part of the gateway may add to the audit event of the
+/// current request.
 ///
 /// Written by authenticators, admission plugins and handlers. The gateway's `audit` package reads
 /// it.

@@ -4,9 +4,9 @@ import io.leme.machinery.meta.NamespacedName;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 
-/// What answers at a port of a Service.
+/// The destination of a port of a Service.
 public sealed interface ServiceBackend {
-    /// A server that has to prove the name of the Service.
+    /// A server whose certificate must have the name of the Service.
     record Network(InetSocketAddress address) implements ServiceBackend {}
 
     /// A program on this machine, to which an administrator has sent the port of a simulated pod.

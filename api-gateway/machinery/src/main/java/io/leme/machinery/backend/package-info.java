@@ -1,5 +1,5 @@
-/// What stands behind the port of a Service. The gateway asks before it calls a webhook or an
-/// aggregated API server, and a simulated cluster answers.
+/// The destinations of Service ports. The gateway looks one up before it calls a webhook or an
+/// aggregated API server; a simulated cluster implements the lookup.
 @NullMarked
 package io.leme.machinery.backend;
 

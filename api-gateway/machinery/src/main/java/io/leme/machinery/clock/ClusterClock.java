@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// Cluster time, the timers of both times, and the count of the work that keeps the cluster busy.
+/// Cluster time, timers in cluster time and in wall time, and a count of the work in progress.
 ///
 /// Threads: any. One thread, a [ClockThread] or a test, runs the timers and skips time.
 public final class ClusterClock implements InstantSource {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Actions that are due at instants of one clock.
+/// The scheduled actions of one clock.
 ///
 /// Threads: any. The actions run on the thread of the [ClusterClock], and must not block.
 public final class TimerQueue implements Timers {

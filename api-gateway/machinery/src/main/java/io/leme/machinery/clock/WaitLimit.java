@@ -2,7 +2,7 @@ package io.leme.machinery.clock;
 
 import java.time.Duration;
 
-/// What is left of the time for which a thread may block.
+/// The remaining time for which a thread may block.
 ///
 /// It counts real time, because the JDK's locks, queues and sockets do: no other clock could end
 /// their waits. Whatever is decided without blocking takes a clock as a parameter instead.

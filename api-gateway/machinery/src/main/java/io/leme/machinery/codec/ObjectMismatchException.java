@@ -2,10 +2,8 @@ package io.leme.machinery.codec;
 
 import io.leme.machinery.meta.GroupVersionKind;
 
-/// An object does not fit the kind that it is to be of.
+/// Thrown if an object does not match its expected kind.
 public final class ObjectMismatchException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient GroupVersionKind actual;
 
     ObjectMismatchException(GroupVersionKind actual, String reason) {

@@ -7,7 +7,6 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
-import io.leme.machinery.codec.wire.FieldsByNumber;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;

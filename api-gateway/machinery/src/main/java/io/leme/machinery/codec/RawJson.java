@@ -12,7 +12,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
 import java.util.Set;
 
-/// Holds the values of a protobuf body to the rules of a JSON body, because they are stored as
+/// Checks the values of a protobuf body by the rules for a JSON body, because they are stored as
 /// JSON. All methods throw BadRequest.
 final class RawJson {
     /// Leaves room for the fields that lead to a value.

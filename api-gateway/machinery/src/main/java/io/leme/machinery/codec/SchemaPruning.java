@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class SchemaPruning {
     /// A value does not fit the type of its field.
     static final class MistypedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         MistypedException(String message) {
             super(message, null, false, false);
         }

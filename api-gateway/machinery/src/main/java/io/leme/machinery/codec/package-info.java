@@ -8,8 +8,6 @@
 /// Invariants: protobuf and JSON decode to the same tree, so all other packages handle JSON only.
 /// The fields of a tree are ordered `kind`, `apiVersion`, `metadata`, then the rest as sent, so
 /// that a list item is the text of its object without a fixed prefix.
-///
-/// Used by `http` for bodies and by `storage` for values.
 @NullMarked
 package io.leme.machinery.codec;
 

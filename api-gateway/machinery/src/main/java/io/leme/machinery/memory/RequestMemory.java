@@ -6,8 +6,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
-/// Lets all layers charge the request that their thread works for. Without a request, as in
-/// controllers, nothing is charged.
+/// Charges memory to the request of the current thread. Without a request, as in controllers,
+/// nothing is charged.
 public final class RequestMemory {
     /// Work on less text than this takes a few milliseconds.
     private static final int LONG_WORK_BYTES = 64 * 1024;

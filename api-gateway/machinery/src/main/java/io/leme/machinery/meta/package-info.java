@@ -1,7 +1,7 @@
 /// Basic values of the Kubernetes API: names of kinds, resources and objects, the metadata view and
 /// time formats.
 ///
-/// Words. An **object tree** is a Jackson `ObjectNode`. Trees from a store or a cache are shared by
+/// Terms. An **object tree** is a Jackson `ObjectNode`. Trees from a store or a cache are shared by
 /// many readers and never changed; code that needs a modified tree works on a `deepCopy()`, which
 /// it owns until it hands the copy on. A **resource** is the plural name in URLs (`configmaps`), a
 /// **kind** the name inside objects (`ConfigMap`). A **resource version** is the store's revision,

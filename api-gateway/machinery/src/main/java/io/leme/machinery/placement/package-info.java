@@ -1,7 +1,4 @@
 /// The rules for whether a pod may run on a node: node selectors, taints, resources and host ports.
-/// The scheduler, the DaemonSet controller, taint eviction, admission plugins and the simulated
-/// nodes share them.
-///
 /// The records are immutable. They are parsed once from an object, and can then be matched against
 /// many nodes.
 @NullMarked

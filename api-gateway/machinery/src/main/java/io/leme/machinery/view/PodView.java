@@ -67,6 +67,12 @@ public record PodView(JsonNode tree) {
         return !tree.path("metadata").has("deletionTimestamp") && !isTerminal();
     }
 
+    /// Those of the init containers, then those of the containers.
+    public Stream<JsonNode> containerStatuses() {
+        return Stream.of("initContainerStatuses", "containerStatuses")
+                .flatMap(list -> status().path(list).valueStream());
+    }
+
     public Optional<Instant> startTime() {
         return KubernetesTime.parse(status().path("startTime").asText(""));
     }

@@ -1,6 +1,6 @@
 package io.leme.machinery.workqueue;
 
-/// Learns what a [WorkQueue] does, for metrics. Called by any thread, and must not block.
+/// Receives the events of a [WorkQueue], for metrics. Called by any thread, and must not block.
 public interface QueueObserver {
     QueueObserver NONE = new QueueObserver() {};
 

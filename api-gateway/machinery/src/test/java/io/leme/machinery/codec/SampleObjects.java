@@ -10,7 +10,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.syntax.YamlReader;
 import io.leme.machinery.codec.text.LazyTree;
-import io.leme.machinery.codec.yaml.Yaml;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.status.ApiException;

@@ -3,7 +3,6 @@ package io.leme.machinery.codec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.fixtures.fuzz.FuzzInputs;
 import io.leme.fixtures.fuzz.FuzzTarget;
-import io.leme.machinery.codec.yaml.Yaml;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

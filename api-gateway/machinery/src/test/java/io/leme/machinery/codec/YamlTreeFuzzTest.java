@@ -9,7 +9,6 @@ import io.leme.fixtures.fuzz.FuzzInputs;
 import io.leme.fixtures.fuzz.FuzzTarget;
 import io.leme.machinery.codec.syntax.YamlReader;
 import io.leme.machinery.codec.text.LazyTree;
-import io.leme.machinery.codec.yaml.Yaml;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// Answers as the webhook in a simulated pod: as an annotation says, or else harmlessly.
+/// Simulates the webhook in a pod. It responds as an annotation specifies, and by default allows
+/// the request unchanged.
 ///
 /// @param annotated the pod, and then its workload
 /// @param port of the pod
@@ -74,7 +75,7 @@ record PodWebhook(
     ///
     /// @return the text of the warning
     private String standIn(Call call) throws IOException {
-        String cause = "only simulated pods stand behind service " + service.key();
+        String cause = "service " + service.key() + " has only simulated pods";
         if (strict) {
             throw new IOException(
                     "connection refused: %s, and %s is set"

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the gateway what stands behind a Service. It reads the Service anew, and selects the pods
+/// Finds the backend of a Service. It reads the Service from the server, and selects the pods
 /// itself, so that an annotation, or a rollout that a client has seen finish, holds for the next
 /// request.
 ///

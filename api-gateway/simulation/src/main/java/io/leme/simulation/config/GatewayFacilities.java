@@ -4,7 +4,7 @@ import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.ApiErrors;
 
-/// What the components get from the gateway besides the verbs of its API.
+/// The services that the gateway provides to the components besides its API.
 ///
 /// @param features the emulated release and its gates
 public record GatewayFacilities(

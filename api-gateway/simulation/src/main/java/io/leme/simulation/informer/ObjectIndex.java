@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/// Says under which values an informer files an object. An informer builds an index when it is
-/// first asked for it, and keeps it from then on; so indexes are constants.
+/// Computes the index keys of an object. An informer builds an index when it is first asked for it,
+/// and keeps it from then on; so indexes are constants.
 public final class ObjectIndex {
     /// Pods by their node; those without one are under the empty text.
     public static final ObjectIndex NODE_NAME =

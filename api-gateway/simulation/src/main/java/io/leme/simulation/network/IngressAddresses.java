@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Gives each Ingress without an address that of an ingress controller that does not exist.
+/// Gives a simulated address to each Ingress that has none.
 ///
 /// To keep ingresses out of the cluster's start, it begins to watch them with the first Service
 /// that a user creates, or else shortly after the start.

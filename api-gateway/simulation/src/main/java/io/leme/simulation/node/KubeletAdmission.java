@@ -9,9 +9,9 @@ import io.leme.machinery.placement.ResourceVector;
 import io.leme.machinery.placement.Taint;
 import io.leme.machinery.placement.Tolerations;
 import io.leme.machinery.view.Condition;
-import io.leme.simulation.node.check.SysctlAllowlist;
 import io.leme.simulation.node.pod.PodHost;
 import io.leme.simulation.node.pod.PodResize;
+import io.leme.simulation.node.pod.SysctlAllowlist;
 import java.util.List;
 import java.util.Optional;
 

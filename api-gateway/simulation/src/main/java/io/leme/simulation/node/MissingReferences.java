@@ -10,7 +10,7 @@ import io.leme.machinery.view.ClaimView;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.node.assumed.AssumedObjects;
-import io.leme.simulation.node.check.PodChecks;
+import io.leme.simulation.node.pod.PodChecks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -9,7 +9,6 @@ import io.leme.machinery.meta.SimulationKeys;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
-import io.leme.simulation.node.ipam.PodRanges;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -11,7 +11,6 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
-import io.leme.simulation.node.ipam.PodRanges;
 import java.util.List;
 
 /// Keeps the status and the standard labels of each simulated node that is not silent.

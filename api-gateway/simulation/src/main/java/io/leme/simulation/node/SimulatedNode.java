@@ -9,7 +9,7 @@ import io.leme.machinery.placement.Taint;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
-import io.leme.simulation.node.check.SysctlAllowlist;
+import io.leme.simulation.node.pod.SysctlAllowlist;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

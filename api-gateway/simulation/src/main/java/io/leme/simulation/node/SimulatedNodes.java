@@ -3,7 +3,6 @@ package io.leme.simulation.node;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.node.ipam.PodRanges;
 
 /// Starts the simulated nodes.
 public final class SimulatedNodes {

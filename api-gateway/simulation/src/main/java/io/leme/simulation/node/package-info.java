@@ -3,7 +3,8 @@
 /// `system:node:NAME`.
 ///
 /// Invariant: nodes and pods go on from their stored state after a restart. What is kept only in
-/// memory avoids repeated events, and makes times more exact than the stored seconds.
+/// memory avoids repeated events, and makes times more exact than the stored seconds. The addresses
+/// in use are read from nodes and pods too. Only IPv4 is allocated.
 @NullMarked
 package io.leme.simulation.node;
 

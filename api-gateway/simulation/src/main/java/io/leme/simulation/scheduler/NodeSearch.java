@@ -19,7 +19,6 @@ import io.leme.simulation.scheduler.filter.UnschedulableException;
 import io.leme.simulation.scheduler.model.ClusterModel;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import io.leme.simulation.scheduler.model.PendingPod;
-import io.leme.simulation.scheduler.score.NodeRanking;
 import io.leme.simulation.scheduler.volume.PodVolumes;
 import io.leme.simulation.scheduler.volume.StorageObjects;
 import io.leme.simulation.scheduler.volume.VolumeReservations;

@@ -1,6 +1,6 @@
 package io.leme.store.offline;
 
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import io.leme.store.storage.files.TarReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.leme.store.config;
 
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.leme.store.config;
 
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.leme.store.apply;
 
+import io.leme.common.digest.Digests;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
-import io.leme.store.base.Digests;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;

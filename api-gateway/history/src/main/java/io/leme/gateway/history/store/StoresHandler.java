@@ -9,7 +9,7 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.ResourceRoutes;
-import io.leme.gateway.http.audit.SourceIps;
+import io.leme.gateway.http.filter.SourceIps;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.ObjectForm;
 import io.leme.gateway.registry.Resource;

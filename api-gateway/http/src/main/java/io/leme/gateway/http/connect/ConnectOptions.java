@@ -63,10 +63,6 @@ final class ConnectOptions {
                 options.path("tty").asBoolean());
     }
 
-    static List<String> command(ObjectNode options) {
-        return options.path("command").valueStream().map(JsonNode::asText).toList();
-    }
-
     static List<Integer> ports(ObjectNode options) {
         return options.path("ports").valueStream().map(JsonNode::asInt).toList();
     }

@@ -13,7 +13,7 @@ import io.leme.machinery.view.PodView;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// Reads the objects that a connection is about, and finds what answers for them.
+/// Reads the pod or node of a connection, and finds its kubelet.
 ///
 /// @param simulation empty if this gateway simulates no nodes
 record ObjectTargets(

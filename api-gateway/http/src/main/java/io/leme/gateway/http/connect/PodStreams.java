@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
+import io.leme.gateway.http.connect.Kubelet.CommandRequest;
 import io.leme.gateway.http.forward.ForwardedBody;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.session.Subprotocols;
 import io.leme.gateway.http.wire.UpgradeRequest;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.PodLogOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.view.ContainerView;
@@ -21,16 +23,13 @@ import java.util.function.Supplier;
 
 /// Checks requests for the logs, processes and ports of pods, and hands them to their kubelets.
 record PodStreams(ObjectTargets targets, StreamBudget budget) {
-    private static final int OK = 200;
-    private static final int NO_CONTENT = 204;
-
     Reply log(NamespacedName name, Request request) {
         Query query = request.query();
         var options = PodLogOptions.parse(query, name.name());
         ObjectNode pod = targets.get("pods", name);
         String container = container(pod, query.text("container"));
         if (!new PodView(pod).isScheduled()) {
-            return new Reply.Full(NO_CONTENT, List.of(), new byte[0]);
+            return new Reply.Full(Reply.NO_CONTENT, List.of(), new byte[0]);
         }
         Kubelet kubelet = kubelet(pod);
         boolean verified = !query.flag("insecureSkipTLSVerifyBackend").orElse(false);
@@ -44,7 +43,7 @@ record PodStreams(ObjectTargets targets, StreamBudget budget) {
         if (upgrade.isPresent()) {
             return Subprotocols.log(upgrade.get(), log);
         }
-        return new Reply.Stream(OK, List.of(), new ForwardedBody(log.get()))
+        return new Reply.Stream(Reply.OK, List.of(), new ForwardedBody(log.get()))
                 .with("content-type", "text/plain");
     }
 
@@ -65,7 +64,7 @@ record PodStreams(ObjectTargets targets, StreamBudget budget) {
         UpgradeRequest upgrade = upgrade(request);
         Optional<List<String>> command =
                 subresource.equals("exec")
-                        ? Optional.of(ConnectOptions.command(options))
+                        ? Optional.of(TextList.of(options.path("command")))
                         : Optional.empty();
         var asked = new CommandRequest(pod, container, ConnectOptions.streams(options), command);
         return budget.open(request, kubelet.keptBytes(pod), () -> kubelet.command(asked, upgrade));

@@ -3,6 +3,7 @@ package io.leme.gateway.http.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.connect.ProxyRequest.ProxyName;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.http.session.PortServer;
 import io.leme.machinery.meta.NamespacedName;

@@ -13,6 +13,7 @@ import io.leme.gateway.http.wire.ByteRelay;
 import io.leme.gateway.http.wire.UpgradeRequest;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.GoText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -31,8 +32,6 @@ import java.util.stream.Collectors;
 /// @param prefix the caller's path up to `/proxy`
 /// @param path the rest; empty, or begins with a slash
 record ProxyRequest(Request request, ProxyName name, String prefix, String path) {
-    private static final int MOVED_PERMANENTLY = 301;
-    private static final int FIRST_ERROR = 400;
     private static final int SEGMENTS_BEFORE_PATH = 3;
     private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
@@ -96,7 +95,7 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
             return Optional.empty();
         }
         var location = new HttpField("location", encoded(prefix) + "/" + query());
-        return Optional.of(new Reply.Full(MOVED_PERMANENTLY, List.of(location), new byte[0]));
+        return Optional.of(new Reply.Full(Reply.MOVED_PERMANENTLY, List.of(location), new byte[0]));
     }
 
     Reply send(InetSocketAddress address, Dialer dialer) {
@@ -189,7 +188,7 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
 
     /// Passes a backend's error on. Redirects are not followed, by the gateway or by the caller.
     static Reply refusedUpgrade(BackendResponse response) throws IOException {
-        if (response.code() < FIRST_ERROR) {
+        if (response.code() < Reply.FIRST_ERROR) {
             response.connection().close();
             throw ApiErrors.unknown("invalid upgrade response: status code " + response.code());
         }
@@ -198,5 +197,27 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
 
     static ApiException unreachable(String why) {
         return ApiErrors.serviceUnavailable("error trying to reach service: " + why);
+    }
+
+    /// The object in the path of a proxy: `NAME`, `NAME:PORT` or `SCHEME:NAME:PORT`.
+    ///
+    /// @param secure whether the scheme is `https`
+    /// @param port a number, the name of a service's port, or empty
+    record ProxyName(boolean secure, String name, String port) {
+        /// @throws ApiException BadRequest
+        static ProxyName of(RequestInfo.OfResource info) {
+            List<String> parts = List.of(info.name().split(":", -1));
+            String scheme = parts.size() == 3 ? parts.getFirst() : "";
+            String name = parts.get(parts.size() == 3 ? 1 : 0);
+            if (parts.size() > 3
+                    || name.isEmpty()
+                    || !List.of("", "http", "https").contains(scheme)) {
+                String singular = info.resource().substring(0, info.resource().length() - 1);
+                throw ApiErrors.badRequest(
+                        "invalid " + singular + " request " + GoText.quoted(info.name()));
+            }
+            return new ProxyName(
+                    scheme.equals("https"), name, parts.size() > 1 ? parts.getLast() : "");
+        }
     }
 }

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.connect.Kubelet.CommandRequest;
+import io.leme.gateway.http.connect.ProxyRequest.ProxyName;
 import io.leme.gateway.http.session.PortServer;
 import io.leme.gateway.http.session.SpdyCommandClient;
 import io.leme.gateway.http.session.StreamOptions;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.connect.Kubelet.CommandRequest;
 import io.leme.gateway.http.session.CommandStatus;
 import io.leme.gateway.http.session.ProcessStreams;
 import io.leme.gateway.http.session.Subprotocols;
@@ -28,7 +29,6 @@ import java.util.Optional;
 
 /// Answers as the kubelet and the container runtime of a simulated node.
 record SimulatedKubelet(ContainerSimulation containers, StreamBudget budget) implements Kubelet {
-    private static final int OK = 200;
     private static final int INTERNAL_ERROR = 500;
 
     /// The buffers of one forwarded connection, with its request.
@@ -126,7 +126,9 @@ record SimulatedKubelet(ContainerSimulation containers, StreamBudget budget) imp
 
     @Override
     public Reply proxy(ProxyRequest request) {
-        return request.path().equals("/healthz") ? Reply.text(OK, "ok") : NotFoundPage.reply();
+        return request.path().equals("/healthz")
+                ? Reply.text(Reply.OK, "ok")
+                : NotFoundPage.reply();
     }
 
     /// Passes a request to a port of a pod.

@@ -1,12 +1,11 @@
 package io.leme.gateway.http.connect;
 
-import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.ReplyEnd;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.wire.UpgradeRequest;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -71,51 +70,14 @@ final class StreamBudget {
         boolean upgrade = UpgradeRequest.of(request).isPresent();
         Charge charge = charge(keptBytes + (upgrade ? UPGRADE_BYTES : RESPONSE_BYTES));
         try {
-            return releasing(charge, connect.get());
+            Reply reply = connect.get();
+            if (!ReplyEnd.isPending(reply)) {
+                charge.close();
+            }
+            return ReplyEnd.after(reply, charge::close);
         } catch (RuntimeException | Error e) {
             charge.close();
             throw e;
-        }
-    }
-
-    private static Reply releasing(Charge charge, Reply reply) {
-        return switch (reply) {
-            case Reply.Upgrade(var fields, var session) ->
-                    new Reply.Upgrade(fields, new ChargedSession(session, charge));
-            case Reply.Stream(int code, var fields, var source) ->
-                    new Reply.Stream(code, fields, new ChargedSource(source, charge));
-            case Reply.Full _, Reply.Chunked _ -> {
-                charge.close();
-                yield reply;
-            }
-        };
-    }
-
-    private record ChargedSession(Reply.Session session, Charge charge) implements Reply.Session {
-        @Override
-        public void run(DuplexStream client) throws IOException, InterruptedException {
-            session.run(client);
-        }
-
-        @Override
-        public void close() {
-            try (charge) {
-                session.close();
-            }
-        }
-    }
-
-    private record ChargedSource(Reply.Source source, Charge charge) implements Reply.Source {
-        @Override
-        public void writeTo(Reply.Sink sink) throws InterruptedException {
-            source.writeTo(sink);
-        }
-
-        @Override
-        public void stop() {
-            try (charge) {
-                source.stop();
-            }
         }
     }
 }

@@ -7,7 +7,7 @@
 /// Invariants: the caller's credentials never reach a backend, no connection is opened for a
 /// simulated node or its pods, and the [StreamBudget] is charged before a backend is asked.
 ///
-/// Called by the routes. Threads: that of the request.
+/// Threads: that of the request.
 @NullMarked
 package io.leme.gateway.http.connect;
 

@@ -1,5 +1,6 @@
 package io.leme.gateway.http.console;
 
+import io.leme.common.digest.Digests;
 import io.leme.gateway.http.ETagDocument;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
@@ -11,8 +12,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
@@ -96,13 +95,7 @@ final class ConsoleFiles implements Handler {
         }
         // Browsers hash the text after they have normalized its line ends.
         String text = map.group(1).replace("\r\n", "\n");
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
-            return " 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return " 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
     }
 }

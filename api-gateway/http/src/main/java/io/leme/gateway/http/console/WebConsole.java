@@ -30,8 +30,6 @@ public final class WebConsole {
 
     private static final String LINKS = ROOT + "links";
     private static final String SESSIONS = ROOT + "sessions";
-    private static final int OK = 200;
-    private static final int CREATED = 201;
     private static final int FOUND = 302;
     private static final Logger LOG = LoggerFactory.getLogger(WebConsole.class);
 
@@ -112,7 +110,7 @@ public final class WebConsole {
                             .orElseThrow(ApiErrors::unauthorized);
             case "DELETE" -> {
                 tokens.signOut(token);
-                yield Reply.json(OK, JsonText.compact(JsonNodeFactory.instance.objectNode()));
+                yield Reply.json(Reply.OK, JsonText.compact(JsonNodeFactory.instance.objectNode()));
             }
             default -> throw RouteErrors.methodNotAllowed();
         };
@@ -132,6 +130,7 @@ public final class WebConsole {
     }
 
     private static Reply created(ObjectNode secret) {
-        return Reply.json(CREATED, JsonText.compact(secret)).with("cache-control", "no-store");
+        return Reply.json(Reply.CREATED, JsonText.compact(secret))
+                .with("cache-control", "no-store");
     }
 }

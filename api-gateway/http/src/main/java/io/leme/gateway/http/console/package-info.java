@@ -4,8 +4,6 @@
 /// authentication, authorization and audit apply as to any client. A *link* carries a token that is
 /// good for one sign-in, which starts a *session* of the user for whom the link was made. Both are
 /// in this gateway's memory only. No cookie is set, so no other site can act through the browser.
-///
-/// Used by `server`.
 @NullMarked
 package io.leme.gateway.http.console;
 

@@ -13,12 +13,7 @@ import java.util.function.Predicate;
 
 /// The aggregated discovery document, `APIGroupDiscoveryList`. Its versions `v2` and `v2beta1` have
 /// the same structure.
-final class AggregatedDiscovery {
-    private final ResourceCatalog catalog;
-
-    AggregatedDiscovery(ResourceCatalog catalog) {
-        this.catalog = catalog;
-    }
+record AggregatedDiscovery(ResourceCatalog catalog) {
 
     /// The document at `/api`: the core group.
     ObjectNode core(String version) {

@@ -11,7 +11,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.ProtobufWriter;
-import io.leme.machinery.codec.yaml.Yaml;
+import io.leme.machinery.codec.Yaml;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.RouteErrors;

@@ -14,8 +14,6 @@ import java.util.TreeSet;
 
 /// Serves `/`: the paths of the server, as `kubectl get --raw /` and `kubectl proxy` show them.
 public final class RootPathsHandler implements Handler {
-    private static final int OK = 200;
-
     private final byte[] body;
 
     /// @param others the paths beside those of groups and versions
@@ -33,6 +31,6 @@ public final class RootPathsHandler implements Handler {
 
     @Override
     public Reply handle(Exchange exchange) {
-        return Reply.json(OK, body);
+        return Reply.json(Reply.OK, body);
     }
 }

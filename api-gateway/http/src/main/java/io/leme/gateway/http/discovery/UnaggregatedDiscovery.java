@@ -3,14 +3,13 @@ package io.leme.gateway.http.discovery;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.digest.Digests;
 import io.leme.gateway.kind.stored.StorageVersions;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -21,14 +20,8 @@ import java.util.Map;
 
 /// The unaggregated discovery documents, which all clients understand: `APIVersions`,
 /// `APIGroupList`, `APIGroup` and `APIResourceList`.
-final class UnaggregatedDiscovery {
+record UnaggregatedDiscovery(ResourceCatalog catalog) {
     private static final int HASH_BYTES = 8;
-
-    private final ResourceCatalog catalog;
-
-    UnaggregatedDiscovery(ResourceCatalog catalog) {
-        this.catalog = catalog;
-    }
 
     /// `/api`: the versions of the core group.
     ///
@@ -153,14 +146,8 @@ final class UnaggregatedDiscovery {
     /// that.
     private static String storageVersionHash(GroupVersionKind kind) {
         String text = kind.group() + "/" + kind.version() + "/" + kind.kind();
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
-            return Base64.getEncoder().encodeToString(Arrays.copyOf(hash, HASH_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return Base64.getEncoder().encodeToString(Arrays.copyOf(hash, HASH_BYTES));
     }
 
     private static ObjectNode document(String kind) {

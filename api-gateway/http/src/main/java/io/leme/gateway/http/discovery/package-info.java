@@ -5,8 +5,6 @@
 /// again when the catalog changes. `/api` and `/apis` return the same format for the same `Accept`
 /// header, because clients use the aggregated format only if both support it. An entity tag lets
 /// clients revalidate their copy.
-///
-/// Called through the routes at the end of the handler chain.
 @NullMarked
 package io.leme.gateway.http.discovery;
 

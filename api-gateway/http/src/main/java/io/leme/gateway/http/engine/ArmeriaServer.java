@@ -1,17 +1,31 @@
 package io.leme.gateway.http.engine;
 
+import com.linecorp.armeria.common.AggregatedHttpResponse;
 import com.linecorp.armeria.common.Flags;
+import com.linecorp.armeria.common.HttpResponse;
+import com.linecorp.armeria.common.HttpStatus;
+import com.linecorp.armeria.common.MediaType;
+import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.metric.NoopMeterRegistry;
 import com.linecorp.armeria.common.util.EventLoopGroups;
 import com.linecorp.armeria.common.util.TransportType;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
+import com.linecorp.armeria.server.ServerErrorHandler;
 import com.linecorp.armeria.server.ServerPort;
+import com.linecorp.armeria.server.ServiceConfig;
+import com.linecorp.armeria.server.ServiceRequestContext;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.StatusReply;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiStatus;
+import io.leme.machinery.meta.status.RouteErrors;
+import io.leme.machinery.meta.status.StatusDetails;
+import io.leme.machinery.meta.status.StatusReason;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -26,6 +40,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /// The HTTPS server: HTTP/1.1 and HTTP/2, with optional client certificates.
 ///
@@ -207,5 +222,43 @@ public final class ArmeriaServer implements AutoCloseable {
                 .disableServerHeader()
                 .errorHandler(new ArmeriaErrorHandler())
                 .serviceUnder("/", service);
+    }
+
+    /// Writes Status bodies for requests that Armeria refuses before they reach the gateway's code,
+    /// such as malformed request lines and bodies that are too large.
+    static final class ArmeriaErrorHandler implements ServerErrorHandler {
+        @Override
+        public @Nullable HttpResponse onServiceException(
+                ServiceRequestContext context, Throwable cause) {
+            return null;
+        }
+
+        @Override
+        public AggregatedHttpResponse renderStatus(
+                @Nullable ServiceRequestContext context,
+                ServiceConfig config,
+                @Nullable RequestHeaders headers,
+                HttpStatus status,
+                @Nullable String description,
+                @Nullable Throwable cause) {
+            byte[] body = StatusReply.json(status(status, description)).body();
+            return AggregatedHttpResponse.of(status, MediaType.JSON, body);
+        }
+
+        private static ApiStatus status(HttpStatus status, @Nullable String description) {
+            if (status.code() == StatusReason.REQUEST_ENTITY_TOO_LARGE.code()) {
+                return ApiErrors.tooLarge(RequestBodyReader.TOO_LARGE).status();
+            }
+            if (status.code() == StatusReason.METHOD_NOT_ALLOWED.code()) {
+                return RouteErrors.methodNotAllowed().status();
+            }
+            String text = description == null ? status.reasonPhrase() : description;
+            for (StatusReason reason : StatusReason.values()) {
+                if (reason.code() == status.code()) {
+                    return ApiStatus.failure(reason, text, StatusDetails.NONE);
+                }
+            }
+            return new ApiStatus(false, status.code(), "", text, StatusDetails.NONE, "");
+        }
     }
 }

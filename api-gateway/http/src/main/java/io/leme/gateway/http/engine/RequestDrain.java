@@ -12,7 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The requests and streams in progress, which a shutdown lets end.
+/// Tracks the requests and streams in progress, so that a shutdown can wait for them.
 ///
 /// Threads: any; one thread drains.
 final class RequestDrain {

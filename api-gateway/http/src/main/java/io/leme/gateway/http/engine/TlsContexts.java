@@ -18,16 +18,19 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/// A context of TLS for each certificate of the server.
+/// A TLS context for each certificate of the server.
 ///
 /// @param standard for all other names
 /// @param byName as in [TlsSettings], with addresses in the JDK's form
@@ -111,5 +114,45 @@ record TlsContexts(SslContext standard, Map<String, SslContext> byName) {
                         ? List.of(
                                 ApplicationProtocolNames.HTTP_2, ApplicationProtocolNames.HTTP_1_1)
                         : List.of(ApplicationProtocolNames.HTTP_1_1));
+    }
+
+    /// Accepts every client certificate in the handshake, which only proves possession of its key.
+    /// `authn` verifies the issuer for each request, so that a client with an invalid certificate
+    /// gets a readable 401 instead of a failed handshake, as in kube-apiserver.
+    static final class AcceptAnyClientTrustManager extends X509ExtendedTrustManager {
+        private final List<X509Certificate> authorities;
+
+        AcceptAnyClientTrustManager(List<X509Certificate> authorities) {
+            this.authorities = authorities;
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type) {
+            throw new UnsupportedOperationException("for servers only");
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {
+            throw new UnsupportedOperationException("for servers only");
+        }
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {
+            throw new UnsupportedOperationException("for servers only");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return authorities.toArray(X509Certificate[]::new);
+        }
     }
 }

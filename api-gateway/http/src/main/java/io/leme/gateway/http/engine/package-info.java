@@ -4,8 +4,6 @@
 /// Each request is handled by a virtual thread. Event loops only transfer bytes, except for watches
 /// of complete objects: [io.leme.gateway.http.engine.WatchWriteBatcher] writes those of many
 /// clients in batches on the event loop.
-///
-/// Started by the server wiring.
 @NullMarked
 package io.leme.gateway.http.engine;
 

@@ -19,16 +19,10 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.util.Set;
 
 /// Authorizes requests; refuses with 403 and the message of Kubernetes.
-public final class AuthorizationFilter implements Filter {
+public record AuthorizationFilter(Authorizer authorizer) implements Filter {
     private static final Set<String> SELECTING_VERBS = Set.of("list", "watch", "deletecollection");
     private static final String DECISION = "authorization.k8s.io/decision";
     private static final String REASON = "authorization.k8s.io/reason";
-
-    private final Authorizer authorizer;
-
-    AuthorizationFilter(Authorizer authorizer) {
-        this.authorizer = authorizer;
-    }
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {

@@ -6,8 +6,9 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.StatusReply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
+import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.ProtobufWriter;
-import io.leme.machinery.codec.yaml.Yaml;
+import io.leme.machinery.codec.Yaml;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
@@ -16,15 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /// Turns exceptions of the later filters and handlers into a Status, in the encoding that the
 /// client prefers, or in JSON if it accepts none of those on offer.
-final class ErrorFilter implements Filter {
+///
+/// @param writer encodes Status objects
+record ErrorFilter(ProtobufWriter writer) implements Filter {
     private static final Logger LOG = LoggerFactory.getLogger(ErrorFilter.class);
-
-    private final ProtobufWriter writer;
-
-    /// @param writer encodes Status objects
-    ErrorFilter(ProtobufWriter writer) {
-        this.writer = writer;
-    }
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {
@@ -45,7 +41,7 @@ final class ErrorFilter implements Filter {
     }
 
     private Reply reply(ApiStatus status, Request request) {
-        NegotiatedMediaType.Encoding encoding = encoding(request);
+        BodyFormat encoding = encoding(request);
         return switch (encoding) {
             case JSON -> StatusReply.json(status);
             case YAML -> StatusReply.of(status, encoding, Yaml.text(status.toJson()));
@@ -53,7 +49,7 @@ final class ErrorFilter implements Filter {
         };
     }
 
-    private static NegotiatedMediaType.Encoding encoding(Request request) {
+    private static BodyFormat encoding(Request request) {
         try {
             return NegotiatedMediaType.negotiate(
                             request.header("accept"),
@@ -61,7 +57,7 @@ final class ErrorFilter implements Filter {
                             true)
                     .encoding();
         } catch (ApiException _) {
-            return NegotiatedMediaType.Encoding.JSON;
+            return BodyFormat.JSON;
         }
     }
 }

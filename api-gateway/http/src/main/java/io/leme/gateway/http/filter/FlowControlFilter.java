@@ -10,17 +10,11 @@ import io.leme.gateway.telemetry.RequestMeasurement;
 /// Runs requests by priority and fairness, and names their flow schema and priority level in the
 /// response. A watch holds its seat until it is established. Requests for kubelets and pods need
 /// none, as in kube-apiserver.
-final class FlowControlFilter implements Filter {
+record FlowControlFilter(RequestLimiter flows) implements Filter {
     /// Plain text, as in Kubernetes: clients look only at the code and at `Retry-After`.
     private static final Reply REFUSED =
             Reply.text(429, "Too many requests, please try again later.\n")
                     .with("retry-after", "1");
-
-    private final RequestLimiter flows;
-
-    FlowControlFilter(RequestLimiter flows) {
-        this.flows = flows;
-    }
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {

@@ -1,11 +1,11 @@
 package io.leme.gateway.http.filter;
 
 import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.GzipMember;
+import io.leme.gateway.http.GzipSource;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.gzip.GzipMember;
-import io.leme.gateway.http.gzip.GzipSource;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import java.util.List;

@@ -10,8 +10,6 @@ import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.RequestInterceptor;
-import io.leme.gateway.http.audit.AuditFilter;
-import io.leme.gateway.http.audit.AuditIdFilter;
 import io.leme.gateway.http.request.RequestInfoParser;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ProtobufWriter;
@@ -44,12 +42,6 @@ public final class HandlerChain {
             RequestDeadlineFilter deadlines,
             InstantSource clock) {}
 
-    /// The full chain of the newest release with its defaults.
-    public static Handler around(
-            Handler handler, Parts parts, RequestMetrics metrics, ProtobufWriter writer) {
-        return around(handler, parts, metrics, writer, Features.STANDARD, Optional.empty());
-    }
-
     /// The full chain, which ends in the handler.
     ///
     /// @param metrics counts requests
@@ -68,7 +60,7 @@ public final class HandlerChain {
         filters.add(new MetricsFilter(metrics, parts.clock()));
         filters.add(new WarningFilter());
         filters.add(new ErrorFilter(writer));
-        filters.add(new RequestInfoFilter());
+        filters.add(HandlerChain::parse);
         if (parts.trail().isEnabled()) {
             filters.add(new AuditFilter(parts.trail())::handle);
         }
@@ -101,7 +93,7 @@ public final class HandlerChain {
         List<Filter> filters = new ArrayList<>();
         filters.add(new AuditIdFilter(parts.clock())::handle);
         filters.add(new ErrorFilter(writer));
-        filters.add(new RequestInfoFilter());
+        filters.add(HandlerChain::parse);
         if (parts.trail().isEnabled()) {
             filters.add(new AuditFilter(parts.trail())::handle);
         }
@@ -124,19 +116,17 @@ public final class HandlerChain {
     /// @param writer encodes errors for clients that accept protobuf
     public static Handler beforeStart(Handler handler, ProtobufWriter writer) {
         return Filter.chain(
-                List.of(new CacheControlFilter(), new ErrorFilter(writer), new RequestInfoFilter()),
+                List.of(new CacheControlFilter(), new ErrorFilter(writer), HandlerChain::parse),
                 handler);
     }
 
-    /// Parses the request's path and method into a [RequestInfo], before the caller is authenticated.
-    static final class RequestInfoFilter implements Filter {
-        @Override
-        public Reply handle(Exchange exchange, Handler next) {
-            Request request = exchange.request();
-            exchange.setInfo(
-                    RequestInfoParser.parse(request.method(), request.path(), request.query()));
-            return next.handle(exchange);
-        }
+    /// Parses the request's path and method into a [RequestInfo], before the caller is
+    /// authenticated.
+    static Reply parse(Exchange exchange, Handler next) {
+        Request request = exchange.request();
+        exchange.setInfo(
+                RequestInfoParser.parse(request.method(), request.path(), request.query()));
+        return next.handle(exchange);
     }
 
     /// Forbids caching of replies that don't set `Cache-Control` themselves.

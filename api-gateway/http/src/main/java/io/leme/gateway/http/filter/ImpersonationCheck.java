@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/// Asks the authorizer whether one mode lets a caller impersonate a user, with the questions of
+/// Asks the authorizer whether one mode lets a caller impersonate a user, with the checks of
 /// kube-apiserver and in their order.
 final class ImpersonationCheck {
     private static final String AUTHENTICATION = "authentication.k8s.io";

@@ -1,33 +1,24 @@
 package io.leme.gateway.http.filter;
 
-import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.ReplyEnd;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.gateway.telemetry.RequestMeters;
 import io.leme.gateway.telemetry.RequestMetrics;
-import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /// Counts and times requests for resources. Requests for resources that were not found are counted
 /// without labels for them, so that clients can't create arbitrary time series.
-final class MetricsFilter implements Filter {
-    private final RequestMetrics metrics;
-    private final InstantSource clock;
-
-    MetricsFilter(RequestMetrics metrics, InstantSource clock) {
-        this.metrics = metrics;
-        this.clock = clock;
-    }
+record MetricsFilter(RequestMetrics metrics, InstantSource clock) implements Filter {
 
     @Override
     @SuppressWarnings("JavaUtilDate") // A certificate has no other.
@@ -61,56 +52,10 @@ final class MetricsFilter implements Filter {
             meters.countTermination(reply.code());
         }
         if (info.isLongRunning()) {
-            return countedWhileOpen(reply, meters);
+            return ReplyEnd.isPending(reply) ? ReplyEnd.before(reply, meters.open()) : reply;
         }
         meters.time(Duration.between(start, clock.instant()), measurement, dryRun);
         return reply;
-    }
-
-    private static Reply countedWhileOpen(Reply reply, RequestMeters meters) {
-        return switch (reply) {
-            case Reply.Stream stream ->
-                    new Reply.Stream(
-                            stream.code(),
-                            stream.fields(),
-                            new CountedSource(stream.source(), meters.open()));
-            case Reply.Upgrade upgrade ->
-                    new Reply.Upgrade(
-                            upgrade.fields(), new CountedSession(upgrade.session(), meters.open()));
-            case Reply.Full _, Reply.Chunked _ -> reply;
-        };
-    }
-
-    /// The engine stops every source, also one that has ended by itself.
-    private record CountedSource(Reply.Source source, Runnable end) implements Reply.Source {
-        @Override
-        public void writeTo(Reply.Sink sink) throws InterruptedException {
-            source.writeTo(sink);
-        }
-
-        @Override
-        public Optional<Reply.NonBlockingSource> nonBlocking() {
-            return source.nonBlocking();
-        }
-
-        @Override
-        public void stop() {
-            end.run();
-            source.stop();
-        }
-    }
-
-    private record CountedSession(Reply.Session session, Runnable end) implements Reply.Session {
-        @Override
-        public void run(DuplexStream client) throws IOException, InterruptedException {
-            session.run(client);
-        }
-
-        @Override
-        public void close() {
-            end.run();
-            session.close();
-        }
     }
 
     private static RequestMetrics.Labels labels(RequestInfo.OfResource info) {

@@ -91,7 +91,7 @@ final class RequestDeadlines implements AutoCloseable {
             long delay = nanos - nanoTime.getAsLong();
             alarm = new Alarm(nanos, timer.schedule(this::check, delay, TimeUnit.NANOSECONDS));
         } catch (RejectedExecutionException stopping) {
-            LOG.debug("The gateway stops; its requests have no deadline any more", stopping);
+            LOG.debug("No deadline is set, because the gateway is stopping", stopping);
         }
     }
 

@@ -12,9 +12,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Knows how old the cached rules can be at most: roles, policies and the like. They are fresh
-/// while a confirmation against the store has succeeded that began less than the maximum age ago.
-/// So a change of the rules holds for all requests that begin that long after it.
+/// Tracks the maximum age of the cached rules: roles, policies and the like. They are fresh while a
+/// confirmation against the store has succeeded that began less than the maximum age ago. So a
+/// change of the rules holds for all requests that begin that long after it.
 ///
 /// Requests start the next confirmation when half of that time is over, so they don't wait for it,
 /// and an idle gateway asks the store nothing.

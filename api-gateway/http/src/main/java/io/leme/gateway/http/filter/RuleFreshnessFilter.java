@@ -11,7 +11,7 @@ import io.leme.machinery.meta.status.StatusDetails;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
 
-/// Lets no request for a resource be decided by rules that are not fresh: it waits until they are
+/// Prevents stale rules from deciding a request for a resource. The request waits until they are
 /// confirmed, or is refused with 503. kube-apiserver has no such bound; cut off from etcd, it
 /// serves its caches to callers whose rights are long revoked.
 ///

@@ -29,7 +29,6 @@ import java.util.regex.Pattern;
 /// @param connections of an available server
 record ForwardedCall(Exchange exchange, RemoteConnections connections) {
     private static final int REDIRECTION = 3;
-    private static final int FIRST_ERROR = 400;
     private static final int BAD_GATEWAY = 502;
 
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
@@ -85,7 +84,7 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
             answered.add(new HttpField("upgrade", response.field("upgrade")));
             return new Reply.Upgrade(answered, new ByteRelay(response.connection()));
         }
-        if (response.code() < FIRST_ERROR) {
+        if (response.code() < Reply.FIRST_ERROR) {
             response.connection().close();
             throw new IOException("invalid upgrade response: status code " + response.code());
         }

@@ -3,7 +3,7 @@ package io.leme.gateway.http.forward;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Request;
-import io.leme.gateway.http.audit.AuditIdFilter;
+import io.leme.gateway.http.filter.AuditIdFilter;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.meta.User;
 import java.util.ArrayList;

@@ -22,36 +22,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Forwards requests for the groups of aggregated API servers, and hands all others on.
-public final class ForwardingHandler implements Handler {
+///
+/// @param isLocal whether the gateway serves a group and version itself, which nobody can change
+/// @param local handles everything that is not forwarded
+public record ForwardingHandler(
+        RemoteServers servers,
+        Predicate<GroupVersion> isLocal,
+        StreamCharges streams,
+        Handler local)
+        implements Handler {
     private static final Pattern PATH =
             Pattern.compile("(?:/openapi/v3)?/apis/([^/]+)/([^/]+)(?:/.*)?");
     private static final Pattern LIST = Pattern.compile("/apis/([^/]+/[^/]+)/?");
-    private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
-
-    private final RemoteServers servers;
-    private final Predicate<GroupVersion> isLocal;
-    private final StreamCharges streams;
-    private final Handler local;
 
     /// Charges the memory of a connection for as long as it stays open.
     @FunctionalInterface
     public interface StreamCharges {
         Reply charged(Request request, Supplier<Reply> connect);
-    }
-
-    /// @param isLocal whether the gateway serves a group and version itself, which nobody can
-    ///   change
-    /// @param local handles everything that is not forwarded
-    public ForwardingHandler(
-            RemoteServers servers,
-            Predicate<GroupVersion> isLocal,
-            StreamCharges streams,
-            Handler local) {
-        this.servers = servers;
-        this.isLocal = isLocal;
-        this.streams = streams;
-        this.local = local;
     }
 
     @Override
@@ -107,7 +95,7 @@ public final class ForwardingHandler implements Handler {
                         .put("apiVersion", "v1")
                         .put("groupVersion", list.group(1));
         body.putArray("resources");
-        return Reply.json(OK, JsonText.compact(body));
+        return Reply.json(Reply.OK, JsonText.compact(body));
     }
 
     @FunctionalInterface

@@ -2,7 +2,7 @@
 ///
 /// Invariants: the caller's credentials never reach a server, and only the gateway names the user.
 ///
-/// Called by the routes. Threads: that of the request.
+/// Threads: that of the request.
 @NullMarked
 package io.leme.gateway.http.forward;
 

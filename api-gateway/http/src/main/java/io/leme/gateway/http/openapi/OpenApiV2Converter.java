@@ -103,7 +103,7 @@ final class OpenApiV2Converter {
 
     private static ObjectNode operation(JsonNode operation) {
         ObjectNode plain = object();
-        operation.properties().forEach(each -> plain.set(each.getKey(), each.getValue()));
+        operation.forEachEntry(plain::set);
         ArrayNode parameters = parameters(operation.path("parameters"));
         plain.set("parameters", parameters);
         plain.remove("requestBody");
@@ -138,11 +138,9 @@ final class OpenApiV2Converter {
         ArrayNode plain = JsonNodeFactory.instance.arrayNode();
         for (JsonNode each : parameters) {
             ObjectNode parameter = plain.addObject();
-            each.properties().forEach(part -> parameter.set(part.getKey(), part.getValue()));
+            each.forEachEntry(parameter::set);
             parameter.remove("schema");
-            each.path("schema")
-                    .properties()
-                    .forEach(part -> parameter.set(part.getKey(), part.getValue()));
+            each.path("schema").forEachEntry(parameter::set);
         }
         return plain;
     }

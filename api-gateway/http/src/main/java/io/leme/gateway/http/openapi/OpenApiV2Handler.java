@@ -1,6 +1,8 @@
 package io.leme.gateway.http.openapi;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.aggregation.RemoteResource;
 import io.leme.gateway.http.ETagDocument;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
@@ -10,12 +12,14 @@ import io.leme.gateway.http.request.MediaRange;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiErrors;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Serves `/openapi/v2`: all groups in one OpenAPI 2 document, as JSON or as protobuf, the only
-/// format that Go clients ask for. Only older clients use this document.
+/// Serves `/openapi/v2` for older clients: the groups of the gateway and of aggregated API servers
+/// in one OpenAPI 2 document, as JSON or as protobuf, the only format that Go clients ask for.
 ///
 /// Threads: any. Each encoding is built on the first request for it.
 public final class OpenApiV2Handler implements Handler {
@@ -64,11 +68,44 @@ public final class OpenApiV2Handler implements Handler {
     }
 
     private ETagDocument build(String mediaType) {
-        ObjectNode document = OpenApiV2Document.of(catalog, documents);
+        ObjectNode document = document();
         return new ETagDocument(
                 mediaType,
                 mediaType.equals(JSON)
                         ? JsonText.compact(document)
                         : OpenApiV2ProtobufWriter.load().write(document));
+    }
+
+    private ObjectNode document() {
+        ObjectNode document = documents.head("swagger", "2.0");
+        document.set("securityDefinitions", OpenApiDocuments.securitySchemes());
+        ObjectNode paths = document.putObject("paths");
+        ObjectNode definitions = document.putObject("definitions");
+        for (OpenApiDocuments.Part part : documents.local(catalog)) {
+            ObjectNode content = part.content().get();
+            content.path("paths")
+                    .forEachEntry((name, path) -> paths.set(name, OpenApiV2Converter.path(path)));
+            content.at("/components/schemas")
+                    .forEachEntry((name, schema) -> merge(definitions, name, schema));
+        }
+        // An aggregated server can't replace the gateway's definitions, such as that of metadata.
+        for (RemoteResource remote : OpenApiDocuments.remote(catalog).values()) {
+            remote.openApi().path("paths").forEachEntry(paths::putIfAbsent);
+            remote.openApi().path("definitions").forEachEntry(definitions::putIfAbsent);
+        }
+        return document;
+    }
+
+    /// A schema that occurs in several groups gets the kinds that it has in any of them.
+    private static void merge(ObjectNode definitions, String name, JsonNode schema) {
+        if (!definitions.has(name)) {
+            definitions.set(name, OpenApiV2Converter.schema(schema));
+        } else if (schema.has(SchemaComponents.KINDS)) {
+            ObjectNode known = definitions.withObjectProperty(name);
+            Set<JsonNode> kinds = new LinkedHashSet<>();
+            known.path(SchemaComponents.KINDS).forEach(kinds::add);
+            schema.path(SchemaComponents.KINDS).forEach(kinds::add);
+            known.putArray(SchemaComponents.KINDS).addAll(kinds);
+        }
     }
 }

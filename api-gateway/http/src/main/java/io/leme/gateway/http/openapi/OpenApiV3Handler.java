@@ -23,7 +23,6 @@ public final class OpenApiV3Handler implements Handler {
     private static final String ROOT = "/openapi/v3";
     private static final String JSON = "application/json";
     private static final String URL = "serverRelativeURL";
-    private static final int MOVED_PERMANENTLY = 301;
 
     private final ETagDocument index;
 
@@ -81,7 +80,7 @@ public final class OpenApiV3Handler implements Handler {
         if (!hash.equals(document.tag())) {
             String there = path + "?hash=" + document.tag();
             var location = List.of(new HttpField("location", there));
-            return new Reply.Full(MOVED_PERMANENTLY, location, new byte[0]);
+            return new Reply.Full(Reply.MOVED_PERMANENTLY, location, new byte[0]);
         }
         return document.reply(exchange)
                 .with("cache-control", "public, immutable, max-age=31536000");

@@ -9,8 +9,6 @@
 /// bodies, so they always describe what the gateway does. The build takes the descriptions from the
 /// Java client of Kubernetes. The URL of a version 3 document contains a hash of its content, so
 /// that clients can cache it forever.
-///
-/// Called through the routes at the end of the handler chain.
 @NullMarked
 package io.leme.gateway.http.openapi;
 

@@ -17,7 +17,6 @@ import org.slf4j.LoggerFactory;
 /// `?verbose` is set. `?exclude=NAME` skips a check, and `/readyz/NAME` runs a single one.
 public final class HealthHandler implements Handler {
     private static final Logger LOG = LoggerFactory.getLogger(HealthHandler.class);
-    private static final int OK = 200;
     private static final int FAILED = 500;
 
     private final String name;
@@ -52,9 +51,9 @@ public final class HealthHandler implements Handler {
         boolean passed = !results.containsValue(false);
         boolean verbose = exchange.request().query().first("verbose").isPresent();
         if (passed && !verbose) {
-            return Reply.text(OK, "ok");
+            return Reply.text(Reply.OK, "ok");
         }
-        return Reply.text(passed ? OK : FAILED, lines(results, excluded, passed));
+        return Reply.text(passed ? Reply.OK : FAILED, lines(results, excluded, passed));
     }
 
     private Reply one(String only) {
@@ -70,7 +69,7 @@ public final class HealthHandler implements Handler {
 
     /// Unlike the other replies of kube-apiserver's probes, this one has no `nosniff`.
     private static Reply passed() {
-        return new Reply.Full(OK, List.of(), "ok".getBytes(StandardCharsets.UTF_8))
+        return new Reply.Full(Reply.OK, List.of(), "ok".getBytes(StandardCharsets.UTF_8))
                 .with("content-type", "text/plain; charset=utf-8");
     }
 

@@ -10,15 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Serves `/metrics` and `/metrics/slis` in the text format of Prometheus.
-public final class MetricsHandler implements Handler {
-    private static final int OK = 200;
+public record MetricsHandler(RequestMetrics metrics) implements Handler {
     private static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
-    private final RequestMetrics metrics;
-
-    public MetricsHandler(RequestMetrics metrics) {
-        this.metrics = metrics;
-    }
 
     @Override
     public Reply handle(Exchange exchange) {
@@ -31,6 +24,6 @@ public final class MetricsHandler implements Handler {
 
     private static Reply reply(String text) {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        return new Reply.Full(OK, List.of(new HttpField("content-type", TYPE)), body);
+        return new Reply.Full(Reply.OK, List.of(new HttpField("content-type", TYPE)), body);
     }
 }

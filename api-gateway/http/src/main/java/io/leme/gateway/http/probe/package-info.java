@@ -3,8 +3,6 @@
 /// *Live* means that a restart would not help; *ready* means that requests will be served. Health
 /// checks need no credentials, so their responses name the failed check but not the reason, which
 /// is logged.
-///
-/// Called through the routes at the end of the handler chain.
 @NullMarked
 package io.leme.gateway.http.probe;
 

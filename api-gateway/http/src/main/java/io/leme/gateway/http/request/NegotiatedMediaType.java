@@ -1,5 +1,6 @@
 package io.leme.gateway.http.request;
 
+import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.RouteErrors;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import java.util.Set;
 ///
 /// @param encoding of the response body
 /// @param representation the requested representation of the objects
-public record NegotiatedMediaType(Encoding encoding, Representation representation) {
+public record NegotiatedMediaType(BodyFormat encoding, Representation representation) {
     private static final String META_GROUP = "meta.k8s.io";
     private static final Set<String> META_VERSIONS = Set.of("v1", "v1beta1");
 
@@ -27,38 +28,20 @@ public record NegotiatedMediaType(Encoding encoding, Representation representati
         NO_METADATA
     }
 
-    /// Encodings of response bodies.
-    public enum Encoding {
-        JSON("application/json"),
-        YAML("application/yaml"),
-        PROTOBUF("application/vnd.kubernetes.protobuf");
-
-        private final String mediaType;
-
-        Encoding(String mediaType) {
-            this.mediaType = mediaType;
-        }
-
-        /// For the `Content-Type` header.
-        public String mediaType() {
-            return mediaType;
-        }
-    }
-
     /// Selects the first media range of the header that the gateway can serve.
     ///
     /// @param hasProtobuf whether the response can be encoded as protobuf
     /// @throws io.leme.machinery.meta.status.ApiException NotAcceptable if there is none
     public static NegotiatedMediaType negotiate(
             String acceptHeader, ResponseKind kind, boolean hasProtobuf) {
-        List<Encoding> encodings = encodings(kind, hasProtobuf);
-        List<String> offered = encodings.stream().map(Encoding::mediaType).toList();
+        List<BodyFormat> encodings = encodings(kind, hasProtobuf);
+        List<String> offered = encodings.stream().map(BodyFormat::mediaType).toList();
         List<MediaRange> ranges = MediaRange.parse(acceptHeader);
         if (hasProtobuf && ranges.stream().noneMatch(range -> isRouted(range, offered))) {
             throw RouteErrors.notAcceptable(offered);
         }
         for (MediaRange range : ranges) {
-            for (Encoding encoding : encodings) {
+            for (BodyFormat encoding : encodings) {
                 Optional<Representation> form = form(range, kind);
                 boolean fits = form.isPresent() && fits(encoding, form.get());
                 if (range.accepts(encoding.mediaType()) && fits) {
@@ -68,7 +51,7 @@ public record NegotiatedMediaType(Encoding encoding, Representation representati
         }
         // kube-apiserver names protobuf also for custom kinds.
         throw ApiErrors.notAcceptable(
-                encodings(kind, true).stream().map(Encoding::mediaType).toList());
+                encodings(kind, true).stream().map(BodyFormat::mediaType).toList());
     }
 
     /// The router of built-in kinds in kube-apiserver knows no wildcard but `*/*`.
@@ -76,20 +59,20 @@ public record NegotiatedMediaType(Encoding encoding, Representation representati
         return range.type().equals("*") || offered.contains(range.type() + "/" + range.subtype());
     }
 
-    private static List<Encoding> encodings(ResponseKind kind, boolean hasProtobuf) {
-        List<Encoding> encodings = new ArrayList<>(List.of(Encoding.JSON));
+    private static List<BodyFormat> encodings(ResponseKind kind, boolean hasProtobuf) {
+        List<BodyFormat> encodings = new ArrayList<>(List.of(BodyFormat.JSON));
         if (kind != ResponseKind.STREAM) {
-            encodings.add(Encoding.YAML);
+            encodings.add(BodyFormat.YAML);
         }
         if (hasProtobuf) {
-            encodings.add(Encoding.PROTOBUF);
+            encodings.add(BodyFormat.PROTOBUF);
         }
         return encodings;
     }
 
     /// Tables and `v1beta1` metadata have no protobuf encoding.
-    private static boolean fits(Encoding encoding, Representation form) {
-        return encoding != Encoding.PROTOBUF
+    private static boolean fits(BodyFormat encoding, Representation form) {
+        return encoding != BodyFormat.PROTOBUF
                 || switch (form) {
                     case Representation.Plain _ -> true;
                     case Representation.Metadata(String version) -> version.equals("v1");

@@ -4,8 +4,6 @@
 /// negotiates the encoding and representation of the response from the `Accept` header. Requests
 /// are parsed before the caller is authenticated, and never by their body. Invalid input raises an
 /// `ApiException` with the reason BadRequest or NotAcceptable.
-///
-/// Called by the filters and the handlers.
 @NullMarked
 package io.leme.gateway.http.request;
 

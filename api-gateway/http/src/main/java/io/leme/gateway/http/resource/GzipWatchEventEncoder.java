@@ -1,8 +1,7 @@
 package io.leme.gateway.http.resource;
 
+import io.leme.gateway.http.GzipMember;
 import io.leme.gateway.http.Message;
-import io.leme.gateway.http.body.RecentEncodings;
-import io.leme.gateway.http.gzip.GzipMember;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.util.EnumMap;

@@ -1,7 +1,6 @@
 package io.leme.gateway.http.resource;
 
 import io.leme.gateway.http.Message;
-import io.leme.gateway.http.body.RecentEncodings;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;
@@ -11,23 +10,16 @@ import java.nio.charset.StandardCharsets;
 /// Encodes watch events as JSON lines: `{"type":...,"object":...}`.
 ///
 /// The JSON of an object is placed between two constants and shared by all watchers.
-final class JsonWatchEventEncoder implements WatchEventEncoder {
+///
+/// @param recent objects in the form of `content`
+record JsonWatchEventEncoder(WatchEventObject content, RecentEncodings recent)
+        implements WatchEventEncoder {
     private static final byte[] ADDED = head("ADDED");
     private static final byte[] MODIFIED = head("MODIFIED");
     private static final byte[] DELETED = head("DELETED");
     private static final byte[] BOOKMARK = head("BOOKMARK");
     private static final byte[] ERROR = head("ERROR");
     private static final byte[] TAIL = "}\n".getBytes(StandardCharsets.US_ASCII);
-
-    private final WatchEventObject content;
-
-    private final RecentEncodings recent;
-
-    /// @param recent objects in the form of `content`
-    JsonWatchEventEncoder(WatchEventObject content, RecentEncodings recent) {
-        this.recent = recent;
-        this.content = content;
-    }
 
     @Override
     public Message changed(WatchSignal.Changed changed) {

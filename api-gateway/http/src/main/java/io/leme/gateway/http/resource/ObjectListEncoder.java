@@ -2,7 +2,6 @@ package io.leme.gateway.http.resource;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.JsonText;

@@ -3,7 +3,6 @@ package io.leme.gateway.http.resource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;

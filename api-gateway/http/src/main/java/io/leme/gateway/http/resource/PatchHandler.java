@@ -14,16 +14,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 
 /// Patches an object; the content type selects the type of the patch.
-final class PatchHandler {
-    private final PatchReader patches;
-    private final RequestBodyDecoder bodies;
-    private final ResponseEncoder responses;
-
-    PatchHandler(PatchReader patches, RequestBodyDecoder bodies, ResponseEncoder responses) {
-        this.patches = patches;
-        this.bodies = bodies;
-        this.responses = responses;
-    }
+record PatchHandler(PatchReader patches, RequestBodyDecoder bodies, ResponseEncoder responses) {
 
     Reply handle(ResourceCall call) {
         NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.OBJECT);

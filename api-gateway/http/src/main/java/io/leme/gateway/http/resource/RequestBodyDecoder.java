@@ -14,12 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Decodes request bodies and the options of writes.
-final class RequestBodyDecoder {
-    private final ObjectDecoder decoder;
-
-    RequestBodyDecoder(ObjectDecoder decoder) {
-        this.decoder = decoder;
-    }
+record RequestBodyDecoder(ObjectDecoder decoder) {
 
     /// Decodes the configuration of a server-side apply.
     ObjectNode configuration(ResourceCall call, WriteOptions options) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Tells the audit of a request for a resource about its bodies, as kube-apiserver records them.
+/// Adds request bodies to audit events, as kube-apiserver records them.
 final class ResourceAudit {
     private static final Pattern REMOVAL = Pattern.compile("unavailable in v(\\d+\\.\\d+)\\+");
 

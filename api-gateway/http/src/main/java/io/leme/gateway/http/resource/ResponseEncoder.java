@@ -4,10 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.body.EncodingCache;
-import io.leme.gateway.http.body.ListDocument;
-import io.leme.gateway.http.body.StreamedBody;
-import io.leme.gateway.http.request.MediaTypeCache;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.registry.Resource;
@@ -16,21 +12,27 @@ import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.ScaleView;
 import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.TreeCost;
+import io.leme.machinery.codec.Yaml;
 import io.leme.machinery.codec.text.IndentingStream;
-import io.leme.machinery.codec.yaml.Yaml;
 import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.memory.TimeSlice;
+import io.leme.machinery.meta.GroupVersionKind;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
 
 /// Encodes objects and lists as replies, in the negotiated encoding and representation.
 final class ResponseEncoder {
-    static final int OK = 200;
-    static final int CREATED = 201;
 
     /// Work on a smaller object is covered by the charge that every request has.
     private static final int SMALL_BYTES = 16 * 1024;
@@ -62,8 +64,7 @@ final class ResponseEncoder {
     Reply object(ResourceCall call, NegotiatedMediaType negotiated, int code, ApiObject object) {
         requireWorkspace(call, negotiated, List.of(object));
         return switch (negotiated.representation()) {
-            case Representation.Plain _
-                    when negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF -> {
+            case Representation.Plain _ when negotiated.encoding() == BodyFormat.PROTOBUF -> {
                 auditOfResponse(call).ifPresent(audit -> audit.setResponseObject(object.json()));
                 byte[] shared =
                         encodings
@@ -88,7 +89,8 @@ final class ResponseEncoder {
 
     /// Encodes the result of an update or patch.
     Reply written(ResourceCall call, NegotiatedMediaType negotiated, Resource.Written written) {
-        return object(call, negotiated, written.created() ? CREATED : OK, written.object());
+        return object(
+                call, negotiated, written.created() ? Reply.CREATED : Reply.OK, written.object());
     }
 
     /// Encodes a JSON tree that is no object of the resource, such as a Status.
@@ -104,7 +106,7 @@ final class ResponseEncoder {
                 .ifPresent(audit ->
                         audit.setResponseList(
                                 list.items(), document(call, negotiated, list)::writeJson));
-        boolean binary = negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF;
+        boolean binary = negotiated.encoding() == BodyFormat.PROTOBUF;
         var protobuf = new ProtobufListEncoder(writer, items);
         StreamedBody.Content content =
                 switch (negotiated.representation()) {
@@ -117,7 +119,7 @@ final class ResponseEncoder {
                     case Representation.Table _ ->
                             sharing(content(call, negotiated, document(call, negotiated, list)));
                 };
-        return streamed(OK, negotiated, content);
+        return streamed(Reply.OK, negotiated, content);
     }
 
     private ListDocument document(
@@ -154,7 +156,7 @@ final class ResponseEncoder {
             ResourceCall call, NegotiatedMediaType negotiated, List<ApiObject> objects) {
         boolean copied =
                 negotiated.representation() instanceof Representation.Plain
-                        && negotiated.encoding() == NegotiatedMediaType.Encoding.JSON;
+                        && negotiated.encoding() == BodyFormat.JSON;
         if (copied || !call.info().isReading()) {
             return;
         }
@@ -172,7 +174,7 @@ final class ResponseEncoder {
 
     private static StreamedBody.Content content(
             ResourceCall call, NegotiatedMediaType negotiated, ListDocument document) {
-        if (negotiated.encoding() == NegotiatedMediaType.Encoding.YAML) {
+        if (negotiated.encoding() == BodyFormat.YAML) {
             return document::writeYaml;
         }
         return call.isPretty()
@@ -218,5 +220,88 @@ final class ResponseEncoder {
 
     private static List<HttpField> contentType(NegotiatedMediaType negotiated) {
         return List.of(new HttpField("content-type", negotiated.encoding().mediaType()));
+    }
+
+    /// Remembers the media types that were negotiated, because clients send few different `Accept`
+    /// headers.
+    ///
+    /// Threads: any.
+    private static final class MediaTypeCache {
+        private static final int MAX_CACHED = 1000;
+
+        /// Longer headers are not remembered.
+        private static final int MAX_HEADER_LENGTH = 500;
+
+        private final Map<Key, NegotiatedMediaType> negotiated = new ConcurrentHashMap<>();
+
+        private record Key(
+                String acceptHeader, NegotiatedMediaType.ResponseKind kind, boolean hasProtobuf) {}
+
+        /// As [NegotiatedMediaType#negotiate].
+        NegotiatedMediaType negotiate(
+                String acceptHeader, NegotiatedMediaType.ResponseKind kind, boolean hasProtobuf) {
+            Key key = new Key(acceptHeader, kind, hasProtobuf);
+            NegotiatedMediaType known = negotiated.get(key);
+            if (known == null) {
+                known = NegotiatedMediaType.negotiate(acceptHeader, kind, hasProtobuf);
+                remember(key, known);
+            }
+            return known;
+        }
+
+        private void remember(Key key, NegotiatedMediaType type) {
+            if (key.acceptHeader().length() > MAX_HEADER_LENGTH) {
+                return;
+            }
+            if (negotiated.size() >= MAX_CACHED) {
+                negotiated.clear();
+            }
+            negotiated.put(key, type);
+        }
+    }
+
+    /// Encodes lists as protobuf in two passes, because the length of a list comes before its
+    /// items. Objects remember their lengths, so the first pass encodes only those that are new.
+    record ProtobufListEncoder(ProtobufWriter writer, EncodingCache cache) {
+        StreamedBody.Content objects(GroupVersionKind kind, ResourceList list) {
+            return content(
+                    list.groupVersion().kind(list.listKind()),
+                    list,
+                    object -> writer.writeItem(kind, object.json()),
+                    ApiObject::protobufBytes);
+        }
+
+        /// @param version of `meta.k8s.io`
+        StreamedBody.Content metadata(String version, ResourceList list) {
+            return content(
+                    GroupVersionKind.of(PartialObjectMetadata.list(version)),
+                    list,
+                    object ->
+                            writer.writeItem(
+                                    PartialObjectMetadata.V1,
+                                    PartialObjectMetadata.json(object, version)),
+                    ApiObject::metadataProtobufBytes);
+        }
+
+        private StreamedBody.Content content(
+                GroupVersionKind listKind,
+                ResourceList list,
+                Function<ApiObject, byte[]> item,
+                BiFunction<ApiObject, IntSupplier, Integer> length) {
+            var slice = new TimeSlice();
+            long itemBytes = 0;
+            for (ApiObject object : list.items()) {
+                itemBytes += length.apply(object, () -> item.apply(object).length);
+                slice.check();
+            }
+            byte[] head =
+                    writer.writeListHead(listKind, ObjectListEncoder.metadata(list), itemBytes);
+            return out -> {
+                out.write(head);
+                for (ApiObject object : list.items()) {
+                    out.write(cache.get(object, listKind, () -> item.apply(object)));
+                }
+            };
+        }
     }
 }

@@ -1,10 +1,9 @@
 package io.leme.gateway.http.resource;
 
-import io.leme.gateway.http.body.RecentEncodings;
 import io.leme.gateway.http.request.NegotiatedMediaType;
-import io.leme.gateway.http.request.NegotiatedMediaType.Encoding;
 import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.machinery.codec.BodyFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +16,7 @@ final class SharedEncodings {
 
     /// @param compressedEvent the type of event, for a whole event in gzip
     private record Form(
-            Encoding encoding,
+            BodyFormat encoding,
             Representation representation,
             Optional<WatchSignal.ChangeType> compressedEvent) {}
 

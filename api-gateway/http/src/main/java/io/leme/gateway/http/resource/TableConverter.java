@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.plugin.DefaultClasses;
-import io.leme.gateway.http.body.EncodingCache;
-import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.TableColumn;
 import io.leme.machinery.codec.ApiObject;

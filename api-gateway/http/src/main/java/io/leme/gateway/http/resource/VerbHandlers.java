@@ -19,16 +19,8 @@ import java.util.List;
 
 /// Handles the verbs that take few steps, for all resources; see also [PatchHandler] and
 /// [WatchHandler].
-final class VerbHandlers {
+record VerbHandlers(RequestBodyDecoder bodies, ResponseEncoder responses) {
     private static final String UNSAFE_DELETE = "unsafe-delete-ignore-read-errors";
-
-    private final RequestBodyDecoder bodies;
-    private final ResponseEncoder responses;
-
-    VerbHandlers(RequestBodyDecoder bodies, ResponseEncoder responses) {
-        this.bodies = bodies;
-        this.responses = responses;
-    }
 
     /// Reads an object.
     Reply get(ResourceCall call) {
@@ -39,7 +31,7 @@ final class VerbHandlers {
         }
         String version = call.request().query().text("resourceVersion");
         var object = call.resource().get(call.name(), call.info().subresource(), version);
-        return responses.object(call, negotiated, ResponseEncoder.OK, object);
+        return responses.object(call, negotiated, Reply.OK, object);
     }
 
     /// Lists objects at one resource version.
@@ -61,11 +53,11 @@ final class VerbHandlers {
             String subresource = call.info().subresource();
             ObjectNode done =
                     call.resource().act(call.context(), call.name(), subresource, object, options);
-            return responses.tree(call, negotiated, ResponseEncoder.CREATED, done);
+            return responses.tree(call, negotiated, Reply.CREATED, done);
         }
         requireAuthorizedName(call.info().name(), ObjectMeta.of(object).name());
         var created = call.resource().create(call.context(), call.namespace(), object, options);
-        return responses.object(call, negotiated, ResponseEncoder.CREATED, created);
+        return responses.object(call, negotiated, Reply.CREATED, created);
     }
 
     /// A custom resource can be created at the path of an object, and the request is then
@@ -105,9 +97,9 @@ final class VerbHandlers {
                         : call.resource().delete(call.context(), call.name(), options);
         return switch (result) {
             case DeleteResult.Gone(var status) ->
-                    responses.tree(call, negotiated, ResponseEncoder.OK, status.toJson());
+                    responses.tree(call, negotiated, Reply.OK, status.toJson());
             case DeleteResult.LastState(var object) ->
-                    responses.object(call, negotiated, ResponseEncoder.OK, object);
+                    responses.object(call, negotiated, Reply.OK, object);
         };
     }
 

@@ -1,14 +1,18 @@
 package io.leme.gateway.http.resource;
 
 import io.leme.gateway.http.HttpField;
+import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
 import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.WatchSignal;
+import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +43,7 @@ final class WatchHandler {
         NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.STREAM);
         WatchEventObject content = content(call, negotiated.representation());
         WatchEventEncoder events =
-                negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF
+                negotiated.encoding() == BodyFormat.PROTOBUF
                         ? new ProtobufWatchEventEncoder(
                                 content, writer, encodings.objects(negotiated))
                         : new JsonWatchEventEncoder(content, encodings.objects(negotiated));
@@ -64,7 +68,7 @@ final class WatchHandler {
 
     private Reply stream(ObjectWatch watch, WatchEventEncoder events) {
         return new Reply.Stream(
-                ResponseEncoder.OK,
+                Reply.OK,
                 List.of(new HttpField("content-type", events.mediaType())),
                 new WatchSource(watch, events, pace));
     }
@@ -99,5 +103,43 @@ final class WatchHandler {
             throw ApiErrors.badRequest("fieldSelector metadata.name doesn't match requested name");
         }
         return options;
+    }
+
+    /// Encodes watch events as length-prefixed protobuf messages: a small head, and the object,
+    /// which all watchers share.
+    ///
+    /// @param recent objects in the form of `content`
+    record ProtobufWatchEventEncoder(
+            WatchEventObject content, ProtobufWriter writer, RecentEncodings recent)
+            implements WatchEventEncoder {
+        @Override
+        public Message changed(WatchSignal.Changed changed) {
+            byte[] object = recent.get(changed.object(), each -> writer.write(content.json(each)));
+            return event(changed.type().name(), object);
+        }
+
+        @Override
+        public Message bookmark(WatchSignal.Bookmark bookmark) {
+            return event("BOOKMARK", writer.write(content.tree(bookmark)));
+        }
+
+        @Override
+        public Message failed(ApiStatus status) {
+            return event("ERROR", writer.write(status.toJson()));
+        }
+
+        @Override
+        public boolean isShared() {
+            return true;
+        }
+
+        @Override
+        public String mediaType() {
+            return "application/vnd.kubernetes.protobuf;stream=watch";
+        }
+
+        private static Message event(String type, byte[] object) {
+            return Message.of(ProtobufWriter.writeEventHead(type, object.length), object);
+        }
     }
 }

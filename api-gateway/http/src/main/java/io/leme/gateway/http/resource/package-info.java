@@ -4,8 +4,6 @@
 /// Handlers parse and validate the request, and leave every decision about objects to the
 /// `registry`. The JSON of a complete object is not encoded here: it is cached with the object and
 /// shared by all responses.
-///
-/// Called through the routes at the end of the handler chain.
 @NullMarked
 package io.leme.gateway.http.resource;
 

@@ -6,8 +6,6 @@
 /// over channels.
 ///
 /// The thread of the request reads the connection, and processes and ports run in background tasks.
-///
-/// Called by `http.connect`.
 @NullMarked
 package io.leme.gateway.http.session;
 

@@ -1,13 +1,12 @@
 package io.leme.gateway.http.wire;
 
+import io.leme.common.digest.Digests;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -131,12 +130,7 @@ public record UpgradeRequest(Protocol protocol, List<String> subprotocols, Strin
     }
 
     private String proofOfKey() {
-        try {
-            byte[] text = (key + KEY_SUFFIX).getBytes(StandardCharsets.US_ASCII);
-            return Base64.getEncoder()
-                    .encodeToString(MessageDigest.getInstance("SHA-1").digest(text));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-1", e);
-        }
+        byte[] text = (key + KEY_SUFFIX).getBytes(StandardCharsets.US_ASCII);
+        return Base64.getEncoder().encodeToString(Digests.sha1().digest(text));
     }
 }

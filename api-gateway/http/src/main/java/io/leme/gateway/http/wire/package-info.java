@@ -3,8 +3,6 @@
 ///
 /// Each connection has one thread that reads it. All buffers are bounded: a slow consumer stops
 /// that thread, and so the peer.
-///
-/// Called by `http.session` and `http.connect`.
 @NullMarked
 package io.leme.gateway.http.wire;
 

@@ -21,6 +21,7 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -277,7 +278,9 @@ class HandlerChainTest {
                         deadlines,
                         InstantSource.system()),
                 new RequestMetrics(() -> 0),
-                new ProtobufWriter(SCHEMAS));
+                new ProtobufWriter(SCHEMAS),
+                Features.STANDARD,
+                Optional.empty());
     }
 
     private static Exchange get(String path, String token) {

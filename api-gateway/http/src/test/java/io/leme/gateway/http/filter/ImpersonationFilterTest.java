@@ -9,7 +9,6 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.filter.HandlerChain.RequestInfoFilter;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.release.KubernetesRelease;
@@ -230,7 +229,7 @@ class ImpersonationFilterTest {
                         Stream.of(headers.split(",")).map(each -> "impersonate-" + each).toList());
         exchange.setUser(caller);
 
-        Filter.chain(List.of(new RequestInfoFilter(), filter), _ -> Reply.text(200, ""))
+        Filter.chain(List.of(HandlerChain::parse, filter), _ -> Reply.text(200, ""))
                 .handle(exchange);
         return exchange.user();
     }

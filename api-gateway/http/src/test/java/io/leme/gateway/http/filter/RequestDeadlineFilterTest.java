@@ -7,7 +7,6 @@ import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.filter.HandlerChain.RequestInfoFilter;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +21,7 @@ class RequestDeadlineFilterTest {
         try (var deadlines = new RequestDeadlineFilter(limits, System::nanoTime)) {
             Handler chain =
                     Filter.chain(
-                            List.of(new RequestInfoFilter(), deadlines),
+                            List.of(HandlerChain::parse, deadlines),
                             RequestDeadlineFilterTest::hang);
 
             assertThatThrownBy(() ->

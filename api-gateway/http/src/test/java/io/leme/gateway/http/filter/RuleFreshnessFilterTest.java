@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.filter.HandlerChain.RequestInfoFilter;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -150,7 +149,7 @@ class RuleFreshnessFilterTest {
                 new RuleFreshnessFilter(
                         rules, new AuthenticationFilter(this::authenticate), maxWait);
         try {
-            return Filter.chain(List.of(new RequestInfoFilter(), filter), _ -> Reply.text(200, ""))
+            return Filter.chain(List.of(HandlerChain::parse, filter), _ -> Reply.text(200, ""))
                     .handle(HeaderRequests.get(target, headers))
                     .code();
         } catch (ApiException refused) {

@@ -3,8 +3,8 @@ package io.leme.gateway.http.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.http.request.NegotiatedMediaType.Encoding;
 import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
+import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import org.junit.jupiter.api.Test;
@@ -19,13 +19,14 @@ class NegotiatedMediaTypeTest {
     @Test
     void kubectlGetIsAnsweredWithATable() {
         assertThat(NegotiatedMediaType.negotiate(KUBECTL_GET, ResponseKind.LIST, false))
-                .isEqualTo(new NegotiatedMediaType(Encoding.JSON, new Representation.Table("v1")));
+                .isEqualTo(
+                        new NegotiatedMediaType(BodyFormat.JSON, new Representation.Table("v1")));
     }
 
     @Test
     void whatHasNoMetadataIsNeverATable() {
         assertThat(NegotiatedMediaType.negotiate(KUBECTL_GET, ResponseKind.NO_METADATA, false))
-                .isEqualTo(new NegotiatedMediaType(Encoding.JSON, new Representation.Plain()));
+                .isEqualTo(new NegotiatedMediaType(BodyFormat.JSON, new Representation.Plain()));
         assertNotAcceptable(
                 "application/json;as=Table;v=v1;g=meta.k8s.io", ResponseKind.NO_METADATA);
     }
@@ -43,7 +44,7 @@ class NegotiatedMediaTypeTest {
             })
     void whoeverAcceptsJsonGetsJson(String header) {
         assertThat(NegotiatedMediaType.negotiate(header, ResponseKind.OBJECT, false).encoding())
-                .isEqualTo(Encoding.JSON);
+                .isEqualTo(BodyFormat.JSON);
     }
 
     @Test
@@ -52,11 +53,12 @@ class NegotiatedMediaTypeTest {
         String table = "application/vnd.kubernetes.protobuf;as=Table;g=meta.k8s.io;v=v1," + typed;
 
         assertThat(NegotiatedMediaType.negotiate(typed, ResponseKind.STREAM, true).encoding())
-                .isEqualTo(Encoding.PROTOBUF);
+                .isEqualTo(BodyFormat.PROTOBUF);
         assertThat(NegotiatedMediaType.negotiate(table, ResponseKind.LIST, true))
-                .isEqualTo(new NegotiatedMediaType(Encoding.PROTOBUF, new Representation.Plain()));
+                .isEqualTo(
+                        new NegotiatedMediaType(BodyFormat.PROTOBUF, new Representation.Plain()));
         assertThat(NegotiatedMediaType.negotiate("*/*", ResponseKind.OBJECT, true).encoding())
-                .isEqualTo(Encoding.JSON);
+                .isEqualTo(BodyFormat.JSON);
     }
 
     @Test
@@ -64,7 +66,7 @@ class NegotiatedMediaTypeTest {
         String header = "application/json;q=0.5,application/yaml";
 
         assertThat(NegotiatedMediaType.negotiate(header, ResponseKind.OBJECT, false).encoding())
-                .isEqualTo(Encoding.YAML);
+                .isEqualTo(BodyFormat.YAML);
     }
 
     @Test

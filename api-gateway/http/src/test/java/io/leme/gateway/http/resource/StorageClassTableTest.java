@@ -2,7 +2,6 @@ package io.leme.gateway.http.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.http.body.EncodingCache;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.body.RecentEncodings;
+import io.leme.gateway.http.resource.WatchHandler.ProtobufWatchEventEncoder;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;

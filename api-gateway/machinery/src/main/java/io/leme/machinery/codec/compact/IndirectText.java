@@ -1,6 +1,6 @@
 package io.leme.machinery.codec.compact;
 
-/// The JSON text of an object that is not kept as such, but made when it is needed.
+/// The JSON text of an object, produced on demand instead of stored.
 ///
 /// Threads: any.
 public interface IndirectText {

@@ -8,9 +8,13 @@ import io.leme.machinery.codec.schema.ZeroValues;
 import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ErrorLimits;
+import io.leme.machinery.meta.status.StatusCause;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Maintains `metadata.managedFields` for the objects of one kind, and merges server-side apply by
@@ -305,5 +309,41 @@ public record ManagedFields(
     /// Whether all entries of a `managedFields` can be parsed.
     public static boolean areValid(JsonNode entries) {
         return entries.valueStream().allMatch(each -> ManagedFieldsEntry.parse(each).isPresent());
+    }
+
+    /// Collects the fields of other managers that an apply would change.
+    static final class ApplyConflicts {
+        private final Map<String, List<String>> pathsByManager = new TreeMap<>();
+        private final List<StatusCause> causes = new ArrayList<>();
+        private int count;
+
+        void add(ManagedFieldsEntry owner, FieldSet fields) {
+            String manager = ErrorLimits.path(owner.describe());
+            count += fields.size();
+            for (String path : fields.paths(ErrorLimits.MAX_PROBLEMS - causes.size())) {
+                pathsByManager.computeIfAbsent(manager, _ -> new ArrayList<>()).add(path);
+                causes.add(
+                        new StatusCause("FieldManagerConflict", "conflict with " + manager, path));
+            }
+        }
+
+        /// @throws io.leme.machinery.meta.status.ApiException Conflict
+        void requireNone() {
+            if (!causes.isEmpty()) {
+                throw ApiErrors.applyConflict(message(pathsByManager, count), causes);
+            }
+        }
+
+        private static String message(Map<String, List<String>> conflicts, int count) {
+            if (count == 1) {
+                var only = conflicts.entrySet().iterator().next();
+                return "Apply failed with 1 conflict: conflict with %s: %s"
+                        .formatted(only.getKey(), only.getValue().getFirst());
+            }
+            List<String> parts = new ArrayList<>();
+            conflicts.forEach((manager, paths) ->
+                    parts.add("conflicts with " + manager + ":\n- " + String.join("\n- ", paths)));
+            return "Apply failed with " + count + " conflicts: " + String.join("\n", parts);
+        }
     }
 }

@@ -22,8 +22,6 @@ final class TypedVersions {
 
     /// An object does not fit the schema of a version.
     static final class UntypedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         UntypedException(String message) {
             super(message, null, false, false);
         }

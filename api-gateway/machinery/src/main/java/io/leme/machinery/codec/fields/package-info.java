@@ -9,12 +9,10 @@
 /// removes the fields that it changes from all other managers. An apply that would change a field
 /// of another manager is a conflict, unless it is forced.
 ///
-/// A write costs what it changes. Field sets are read only along the changed paths, and the rest of
-/// them is passed on as it is stored. An apply skips a part of its configuration once that text is
-/// known to have no duplicates, to leave the live text as it is, and to name the fields that its
-/// manager owns already.
-///
-/// Used by `registry`.
+/// The cost of a write depends only on the changed fields. Field sets are read only along the
+/// changed paths, and the rest of them is passed on as it is stored. An apply skips a part of its
+/// configuration once that text is known to have no duplicates, to leave the live text as it is,
+/// and to name the fields that its manager owns already.
 @NullMarked
 package io.leme.machinery.codec.fields;
 

@@ -2,8 +2,6 @@ package io.leme.machinery.codec.patch;
 
 /// A well-formed patch can't be applied to the object: a test failed, or a path does not exist.
 public final class PatchConflictException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final boolean failedTest;
 
     public PatchConflictException(String message) {

@@ -17,22 +17,18 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.RouteErrors;
 import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /// Parses patches from request bodies.
-public final class PatchReader {
+public record PatchReader(SchemaCatalog schemas) {
     private static final JsonParsers PARSERS = new JsonParsers(JsonPatch.MAX_DEPTH);
 
     /// Begins the errors of all patches but strategic ones.
     static final String UNREADABLE = "error decoding patch: ";
 
     private static final String MALFORMED = "invalid JSON patch";
-
-    private final SchemaCatalog schemas;
-
-    public PatchReader(SchemaCatalog schemas) {
-        this.schemas = schemas;
-    }
 
     /// @param kind of the patched object, whose schema controls strategic merges
     /// @throws io.leme.machinery.meta.status.ApiException BadRequest, RequestEntityTooLarge, or
@@ -42,7 +38,8 @@ public final class PatchReader {
             case JSON_PATCH -> JsonPatch.of(parse(body));
             case MERGE_PATCH -> mergePatch(parse(body));
             case STRATEGIC_MERGE_PATCH -> strategicMergePatch(object(parse(body), ""), kind);
-            case APPLY -> throw new IllegalArgumentException("a configuration is no patch");
+            case APPLY ->
+                    throw new IllegalArgumentException("server-side apply is not read as a patch");
         };
     }
 
@@ -116,5 +113,41 @@ public final class PatchReader {
                     throw ApiErrors.badRequest(
                             prefix + JsonSyntax.wrongType(other, "map[string]interface {}"));
         };
+    }
+
+    /// A JSON merge patch (RFC 7386): objects are merged, null removes, everything else replaces.
+    ///
+    /// @param patch not to be changed
+    record MergePatch(ObjectNode patch) implements ObjectPatch {
+        @Override
+        public Optional<JsonNode> document() {
+            return Optional.of(patch);
+        }
+
+        @Override
+        public ObjectNode apply(ObjectNode current) {
+            ObjectNode result = current.deepCopy();
+            merge(result, patch);
+            return result;
+        }
+
+        private static void merge(ObjectNode target, ObjectNode patch) {
+            for (Map.Entry<String, JsonNode> entry : patch.properties()) {
+                String name = entry.getKey();
+                JsonNode value = entry.getValue();
+                if (value.isNull()) {
+                    target.remove(name);
+                } else if (value instanceof ObjectNode inner) {
+                    ObjectNode deeper =
+                            target.get(name) instanceof ObjectNode present
+                                    ? present
+                                    : JsonNodeFactory.instance.objectNode();
+                    merge(deeper, inner);
+                    target.set(name, deeper);
+                } else {
+                    target.set(name, value.deepCopy());
+                }
+            }
+        }
     }
 }

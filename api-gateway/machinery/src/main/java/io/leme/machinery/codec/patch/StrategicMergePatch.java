@@ -55,9 +55,7 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
 
     /// Kubernetes takes `$retainKeys` in a map that the object does not have for one of its
     /// entries.
-    private static final class DirectiveAsEntryException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+    private static final class DirectiveAsEntryException extends RuntimeException {}
 
     /// The patch as Go prints a map.
     @Override

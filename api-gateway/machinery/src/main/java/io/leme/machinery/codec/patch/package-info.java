@@ -4,8 +4,6 @@
 /// A patch is parsed once and can be applied repeatedly: the update loop applies it again after a
 /// write conflict. Applying never changes its argument. A patch that can't be parsed is answered
 /// with 400, one that can't be applied with 422.
-///
-/// Used by `http` for parsing and by `registry` for applying.
 @NullMarked
 package io.leme.machinery.codec.patch;
 

@@ -13,15 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// structures in its schema, including those in lists and maps.
 ///
 /// Threads: any.
-public final class StructureVisitor {
-    private final BiPredicate<ObjectNode, ObjectSchema> step;
-    private final @Nullable SettledParts settled;
-
-    private StructureVisitor(
-            BiPredicate<ObjectNode, ObjectSchema> step, @Nullable SettledParts settled) {
-        this.step = step;
-        this.settled = settled;
-    }
+public record StructureVisitor(
+        BiPredicate<ObjectNode, ObjectSchema> step, @Nullable SettledParts settled) {
 
     /// A visitor that skips the parts that it is known to leave as they are.
     ///

@@ -5,8 +5,6 @@
 /// class path of a running gateway. The table `json-facts.txt` adds which messages are inlined in
 /// JSON, which fields have another name there, which messages are scalars (`Quantity`, `Time`,
 /// ...), and which lists merge by key in a strategic merge patch.
-///
-/// Used by the decoder, by patches, by server-side apply and by the OpenAPI documents.
 @NullMarked
 package io.leme.machinery.codec.schema;
 

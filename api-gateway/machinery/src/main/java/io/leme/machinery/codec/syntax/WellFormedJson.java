@@ -8,7 +8,7 @@ import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/// Replaces what is no Unicode in the text of a request by U+FFFD, as Go's decoder does in strings:
+/// Replaces invalid Unicode in the text of a request by U+FFFD, as Go's decoder does in strings:
 /// each byte that is not UTF-8, and the escape of a surrogate without its other half. Otherwise two
 /// names that differ could have one key in the store.
 public final class WellFormedJson {

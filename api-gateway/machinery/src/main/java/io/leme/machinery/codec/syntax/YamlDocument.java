@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/// Reads YAML and JSON that is no API object, such as a configuration file.
+/// Reads YAML and JSON that is not an API object, such as a configuration file.
 public final class YamlDocument {
     private YamlDocument() {}
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
-/// The words of Kubernetes' YAML library for errors of the parser.
+/// Translates parser errors into the messages of Kubernetes' YAML library.
 public final class YamlErrors {
     private static final Pattern DETAIL =
             Pattern.compile("(?<=found character) '[^']+'| \\S+\\(\\w+\\)");

@@ -3,8 +3,8 @@ package io.leme.machinery.codec.text;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Where the long objects and arrays of a text end. It is found in one pass, so that the levels of
-/// a [TextTree] and its copies don't scan their parts again.
+/// The end offsets of the long objects and arrays of a text. They are found in one pass, so that
+/// the levels of a [TextTree] and its copies don't scan their parts again.
 ///
 /// Threads: any.
 final class ContainerIndex {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The JSON of an unchanged part of a [TextTree]. Two are equal if their bytes are. It refers to
-/// the text of the whole tree, so it is not for keeping.
+/// the text of the whole tree, so it must not be retained.
 ///
 /// Threads: any.
 public final class SourceText {

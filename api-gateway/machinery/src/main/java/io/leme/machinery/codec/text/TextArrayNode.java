@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// An array of a [TextTree].
 @SuppressWarnings("unchecked") // Jackson overrides the generic `deepCopy` with a fixed type.
 final class TextArrayNode extends ArrayNode {
-    private static final long serialVersionUID = 1L;
-
     private final transient TextPart part;
 
     TextArrayNode(TextPart part) {

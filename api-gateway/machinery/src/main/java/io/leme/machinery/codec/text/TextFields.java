@@ -19,8 +19,6 @@ final class TextFields extends AbstractMap<String, JsonNode> {
     }
 
     private final class Field extends SimpleEntry<String, JsonNode> {
-        private static final long serialVersionUID = 1L;
-
         Field(String name, JsonNode value) {
             super(name, value);
         }

@@ -12,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// An object of a [TextTree].
 @SuppressWarnings("unchecked") // Jackson overrides the generic `deepCopy` with a fixed type.
 final class TextObjectNode extends ObjectNode {
-    private static final long serialVersionUID = 1L;
-
     private final transient TextPart part;
 
     TextObjectNode(TextPart part) {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// What an object or an array of a [TextTree] was read from, and whether it still is that.
+/// The source text of an object or array of a [TextTree], and whether it has been modified.
 final class TextPart {
     private final SourceText source;
     private final @Nullable TextPart outer;

@@ -5,7 +5,8 @@ import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Makes trees that cost what is read and changed in them, whatever the size of their text.
+/// Creates lazily parsed trees. Their cost depends on the parts that are read or changed, not on
+/// the size of the text.
 ///
 /// An object or an array is parsed when it is first looked into, one level at a time. While it is
 /// unchanged, a copy of it shares the text, a comparison with another such part compares bytes

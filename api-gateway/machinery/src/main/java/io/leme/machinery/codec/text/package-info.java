@@ -5,8 +5,6 @@
 /// *unchanged* as long as nothing in it has been modified, and then has a [SourceText], which is
 /// copied, compared and written as bytes. Code that does not know this gets the same results as
 /// with a parsed tree.
-///
-/// Called by objects, by the write path, and by the encoders of responses.
 @NullMarked
 package io.leme.machinery.codec.text;
 

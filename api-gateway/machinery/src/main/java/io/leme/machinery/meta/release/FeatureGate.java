@@ -1,7 +1,7 @@
 package io.leme.machinery.meta.release;
 
-/// The feature gates that code asks about. Tables name gates as Kubernetes spells them, and need no
-/// constant here.
+/// The feature gates that Java code checks. Tables name gates as Kubernetes spells them, and need
+/// no constant here.
 public enum FeatureGate {
     ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION("AllowUnsafeMalformedObjectDeletion"),
     API_RESPONSE_COMPRESSION("APIResponseCompression"),

@@ -5,8 +5,6 @@ import java.util.stream.Stream;
 /// Ends a request with a Kubernetes `Status`. Callers of the registry handle no other exception;
 /// any other one is a fault of the gateway and is answered as `InternalError`.
 public final class ApiException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final transient ApiStatus status;
 
     public ApiException(ApiStatus status) {

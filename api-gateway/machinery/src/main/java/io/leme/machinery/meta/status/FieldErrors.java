@@ -22,8 +22,6 @@ public final class FieldErrors extends AbstractList<FieldError> {
     private long chars;
 
     private static final class LimitReachedException extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         LimitReachedException() {
             super(null, null, false, false);
         }

@@ -6,8 +6,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
-import io.leme.simulation.controller.autoscaling.metric.MetricAnnotation;
-import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import io.leme.simulation.controller.owner.SyncPacing;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;

@@ -5,7 +5,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import io.leme.simulation.informer.EventRecorder;
 import java.time.Instant;
 import java.util.List;

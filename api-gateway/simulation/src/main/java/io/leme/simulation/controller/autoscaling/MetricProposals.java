@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
-import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.view.ContainerView;
-import io.leme.simulation.controller.autoscaling.metric.MetricAnnotation;
-import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.OptionalLong;

@@ -3,7 +3,6 @@ package io.leme.simulation.controller.autoscaling;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import io.leme.simulation.informer.EventRecorder;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,7 +9,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.simulation.controller.autoscaling.metric.ReferencedKinds;
 import java.util.List;
 import java.util.Optional;
 

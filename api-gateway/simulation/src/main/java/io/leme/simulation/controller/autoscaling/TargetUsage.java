@@ -9,7 +9,6 @@ import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
-import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

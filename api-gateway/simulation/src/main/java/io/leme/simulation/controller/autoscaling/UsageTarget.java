@@ -2,7 +2,6 @@ package io.leme.simulation.controller.autoscaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

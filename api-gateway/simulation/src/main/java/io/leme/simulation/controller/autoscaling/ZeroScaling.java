@@ -4,8 +4,8 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 
-/// How a release tells a target that its autoscaler has scaled to zero from one that a user has
-/// stopped.
+/// How a release distinguishes a target that its autoscaler has scaled to zero from one that a user
+/// has stopped.
 enum ZeroScaling {
     /// A target without replicas has always been stopped.
     NEVER,

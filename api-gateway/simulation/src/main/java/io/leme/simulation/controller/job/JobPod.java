@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A pod as the spec of its Job sees it.
+/// A pod of a Job, interpreted by the Job's spec.
 record JobPod(KubeObject object, JobSpec spec) {
     static final String FINALIZER = "batch.kubernetes.io/job-tracking";
     static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";

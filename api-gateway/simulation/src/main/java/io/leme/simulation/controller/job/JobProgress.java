@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// How far a Job is: its status, plus the pods that the status does not count yet.
+/// The progress of a Job: its status, plus the pods that the status does not count yet.
 final class JobProgress {
     /// Bounds the uids in the status, and the time of one sync.
     static final int MAX_PODS_PER_SYNC = 500;

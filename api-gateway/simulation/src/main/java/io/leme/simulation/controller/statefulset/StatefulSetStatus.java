@@ -3,7 +3,7 @@ package io.leme.simulation.controller.statefulset;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.simulation.controller.history.Revisions;
+import io.leme.simulation.controller.owner.Revisions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

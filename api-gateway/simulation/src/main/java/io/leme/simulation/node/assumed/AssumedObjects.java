@@ -117,7 +117,10 @@ public final class AssumedObjects {
                 throw refused;
             }
             // A policy that guards the namespace must not keep the pod from ending.
-            LOG.warn("Can't note what {} would have written: {}", pod, refused.getMessage());
+            LOG.warn(
+                    "Can't record the Secrets and ConfigMaps assumed for {}: {}",
+                    pod,
+                    refused.getMessage());
         }
     }
 

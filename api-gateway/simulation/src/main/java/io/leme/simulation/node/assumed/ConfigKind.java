@@ -2,7 +2,7 @@ package io.leme.simulation.node.assumed;
 
 import io.leme.machinery.apiclient.ApiKind;
 
-/// The kinds of objects that can be assumed, and how commands speak of them.
+/// The kinds of objects that can be assumed, and their names in commands.
 enum ConfigKind {
     SECRET("secret", "secret\\s+(?:generic|tls|docker-registry)"),
     CONFIG_MAP("config[-_]?map", "(?:configmap|cm)");

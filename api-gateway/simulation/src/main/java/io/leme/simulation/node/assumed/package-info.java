@@ -3,7 +3,7 @@
 ///
 /// An annotation of the namespace holds what is assumed, so it outlives the container, as the
 /// object would. [FinishedWriters] adds to it when a pod succeeds, and [WriterSearch] while a pod
-/// waits. The nodes call [AssumedObjects] alone.
+/// waits.
 @NullMarked
 package io.leme.simulation.node.assumed;
 

@@ -1,6 +1,5 @@
 package io.leme.simulation.node.pod;
 
-import io.leme.simulation.node.check.PodChecks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -5,7 +5,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ContainerView;
 import io.leme.machinery.view.RestartPolicy;
-import io.leme.simulation.node.check.PodChecks;
 import java.time.Duration;
 import java.util.Optional;
 

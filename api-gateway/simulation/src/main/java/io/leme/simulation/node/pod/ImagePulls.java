@@ -1,7 +1,6 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.simulation.node.check.ImageReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

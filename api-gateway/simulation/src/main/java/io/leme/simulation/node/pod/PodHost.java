@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.util.Optional;
 
-/// One pod's questions to its node and to the cluster. Each question is asked only when its answer
-/// matters.
+/// The state of the node and the cluster that one pod depends on. Each value is computed only when
+/// it is needed.
 public interface PodHost {
     String hostIp();
 

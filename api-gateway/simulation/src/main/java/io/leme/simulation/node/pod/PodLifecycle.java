@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.node.check.PodChecks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

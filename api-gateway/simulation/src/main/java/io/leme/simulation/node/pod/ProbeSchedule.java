@@ -1,7 +1,6 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.simulation.node.check.PodChecks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,10 +1,9 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.common.digest.Digests;
 import io.leme.machinery.meta.KubernetesTime;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -50,14 +49,8 @@ record RunId(Instant started, int backoffs) {
     }
 
     static String digest(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(
-                            MessageDigest.getInstance("SHA-256")
-                                    .digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+        byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(hash);
     }
 
     /// The wait after this run. As with a kubelet, the first restart is immediate, and so is the

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// A running container as its shell sees it.
+/// The environment of a shell, from the spec and the annotations of its container.
 record AnnotatedMachine(PodContainer container, ContainerFiles files, ShellClock clock)
         implements ShellMachine {
     private static final int MAX_EXIT_CODE = 255;

@@ -1,7 +1,7 @@
 package io.leme.simulation.node.stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.simulation.node.check.VariableExpansion;
+import io.leme.simulation.node.pod.VariableExpansion;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

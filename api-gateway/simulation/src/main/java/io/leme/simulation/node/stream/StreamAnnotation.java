@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/// An annotation that says what a container answers. Most hold a map in YAML or JSON.
+/// An annotation that specifies the output of a container. Most hold a map in YAML or JSON.
 record StreamAnnotation(String key, String text) {
 
     /// Loaded with the first annotation that is a map.

@@ -5,7 +5,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What is written into the claims of a pod before it is bound.
+/// The changes to write to the claims of a pod before it is bound.
 public record DevicePlan(KubeObject pod, List<Step> steps) {
     /// The step for one claim.
     public sealed interface Step {

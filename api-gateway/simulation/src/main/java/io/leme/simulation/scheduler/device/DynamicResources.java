@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
-/// The scheduler's entrance to dynamic resource allocation. Its informers begin with the first pod
-/// that has claims or extended resources.
+/// The scheduler's entry point for dynamic resource allocation. Its informers begin with the first
+/// pod that has claims or extended resources.
 ///
 /// Plans are written one after the other, because a plan may count on the allocation of an earlier
 /// one. A pod has at most one plan, which bounds their queue.

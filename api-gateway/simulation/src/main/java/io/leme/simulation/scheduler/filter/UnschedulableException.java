@@ -2,8 +2,6 @@ package io.leme.simulation.scheduler.filter;
 
 /// Says that a pod can run on no node, for a reason that does not depend on the node.
 public final class UnschedulableException extends Exception {
-    private static final long serialVersionUID = 1;
-
     private final Obstacle obstacle;
 
     public UnschedulableException(Obstacle obstacle, String reason) {

@@ -18,8 +18,6 @@ import java.util.Optional;
 public record VolumePreBinder(ApiClient client, StorageObjects storage) {
     /// Says that a plan can't be carried out any more, so that its pod needs a new one.
     public static final class PlanFailedException extends Exception {
-        private static final long serialVersionUID = 1;
-
         public PlanFailedException(String message) {
             super(message);
         }

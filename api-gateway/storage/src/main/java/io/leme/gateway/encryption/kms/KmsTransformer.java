@@ -7,7 +7,7 @@ import io.leme.gateway.encryption.cipher.AesGcm;
 import io.leme.gateway.encryption.cipher.ValueCipher;
 import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.telemetry.EncryptionMetrics;
-import io.leme.machinery.codec.wire.WireBuffer;
+import io.leme.machinery.codec.WireBuffer;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.workqueue.PeriodicTask;

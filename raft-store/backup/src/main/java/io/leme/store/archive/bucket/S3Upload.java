@@ -1,6 +1,6 @@
 package io.leme.store.archive.bucket;
 
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import com.google.crypto.tink.streamingaead.AesGcmHkdfStreamingKey;
 import com.google.crypto.tink.streamingaead.PredefinedStreamingAeadParameters;
 import com.google.crypto.tink.subtle.AesGcmHkdfStreaming;
 import com.google.crypto.tink.util.SecretBytes;
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.leme.store.archive.format;
 
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

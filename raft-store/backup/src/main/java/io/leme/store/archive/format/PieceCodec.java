@@ -1,6 +1,6 @@
 package io.leme.store.archive.format;
 
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,8 +1,8 @@
 package io.leme.store.archive.format;
 
+import io.leme.common.digest.Digests;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.format.PieceCodec.Effort;
-import io.leme.store.base.Digests;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.TarReader;
 import java.io.ByteArrayOutputStream;

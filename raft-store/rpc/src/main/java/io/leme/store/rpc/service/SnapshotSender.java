@@ -6,7 +6,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
-import io.leme.store.base.Digests;
+import io.leme.common.digest.Digests;
 import io.leme.store.config.Release;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;

@@ -1,7 +1,7 @@
 package io.leme.store.mvcc.hash;
 
+import io.leme.common.digest.Digests;
 import io.leme.store.base.Bytes;
-import io.leme.store.base.Digests;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;

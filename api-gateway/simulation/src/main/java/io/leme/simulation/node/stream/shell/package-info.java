@@ -6,8 +6,7 @@
 ///
 /// Invariant: lines, words, variables, pipes, files and the nesting of shells are bounded.
 ///
-/// Called by `node.stream`; `node.pod` reads scripts as [ShellStatement]s. Threads: one for each
-/// shell; [WrittenFiles] is shared.
+/// Threads: one for each shell; [WrittenFiles] is shared.
 @NullMarked
 package io.leme.simulation.node.stream.shell;
 

@@ -1,0 +1,93 @@
+package io.leme.machinery.codec;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.WireFormat;
+import io.leme.common.syntax.GoDuration;
+import io.leme.machinery.codec.schema.FieldType;
+import io.leme.machinery.meta.KubernetesTime;
+import io.leme.machinery.meta.format.Quantity;
+import java.io.IOException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// A protobuf message that is one value in JSON, such as a time or a quantity. All of them have at
+/// most two numbers, in the fields 1 and 2, and one field of bytes.
+///
+/// @param bytes null if the field is absent
+public record ScalarMessage(long first, int second, @Nullable ByteString bytes) {
+    private static final int INT_OR_STRING_IS_TEXT = 1;
+
+    /// Reads up to the limit of the input.
+    ///
+    /// @param bytesField number of the field that may have bytes
+    public static ScalarMessage read(CodedInputStream in, int bytesField) throws IOException {
+        long first = 0;
+        int second = 0;
+        ByteString bytes = null;
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            if (tag == Tags.of(bytesField, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+                bytes = in.readBytes();
+            } else if (tag == Tags.of(1, WireFormat.WIRETYPE_VARINT)) {
+                first = in.readInt64();
+            } else if (tag == Tags.of(2, WireFormat.WIRETYPE_VARINT)) {
+                second = in.readInt32();
+            } else {
+                Tags.skip(in, tag);
+            }
+        }
+        return new ScalarMessage(first, second, bytes);
+    }
+
+    public ByteString bytesOrEmpty() {
+        return bytes == null ? ByteString.EMPTY : bytes;
+    }
+
+    public boolean isZero() {
+        return first == 0 && second == 0 && bytesOrEmpty().isEmpty();
+    }
+
+    /// @param invalid makes what is thrown for an invalid value, of the reason
+    public JsonNode json(FieldType.Scalar type, Function<String, RuntimeException> invalid) {
+        return switch (type) {
+            case TIME, MICRO_TIME -> time(type, invalid);
+            case DURATION -> TextNode.valueOf(GoDuration.format(first));
+            case QUANTITY -> quantity(invalid);
+            case INT_OR_STRING ->
+                    first == INT_OR_STRING_IS_TEXT
+                            ? TextNode.valueOf(bytesOrEmpty().toStringUtf8())
+                            : IntNode.valueOf(second);
+            case STRING, INT32, INT64, NUMBER, BOOLEAN, BYTES ->
+                    throw new IllegalArgumentException("no message has the type " + type);
+        };
+    }
+
+    /// Go parses a quantity while it reads the message, and one without a text is zero.
+    private JsonNode quantity(Function<String, RuntimeException> invalid) {
+        String text = bytes == null ? "0" : bytes.toStringUtf8();
+        return TextNode.valueOf(
+                Quantity.canonical(text).orElseThrow(() -> invalid.apply(Quantity.problem(text))));
+    }
+
+    /// A time without seconds and nanoseconds is Go's zero time, which is null in JSON.
+    private JsonNode time(FieldType.Scalar type, Function<String, RuntimeException> invalid) {
+        if (first == 0 && second == 0) {
+            return NullNode.instance;
+        }
+        try {
+            Instant time = Instant.ofEpochSecond(first, second);
+            return TextNode.valueOf(
+                    type == FieldType.Scalar.TIME
+                            ? KubernetesTime.seconds(time)
+                            : KubernetesTime.microseconds(time));
+        } catch (DateTimeException | ArithmeticException outOfRange) {
+            throw invalid.apply("a time is out of range");
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.leme.simulation.controller.job;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.KubernetesTime;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// Makes and recognizes the Jobs that a schedule starts.
+final class ScheduledJobs {
+    /// Oldest first. Times of the API sort as text.
+    static final Comparator<KubeObject> BY_START =
+            Comparator.<KubeObject, String>comparing(
+                            job -> job.status().path("startTime").asText(""))
+                    .thenComparing(KubeObject::name);
+
+    private ScheduledJobs() {}
+
+    static ObjectNode newJob(KubeObject cronJob, ZonedDateTime scheduled) {
+        JsonNode template = cronJob.spec().path("jobTemplate");
+        String name = name(cronJob, scheduled.toInstant());
+        ObjectNode job =
+                ApiKind.JOB.newObject(cronJob.namespace(), name, template, "labels", "annotations");
+        job.withObject("/metadata/annotations")
+                .put(NewJobs.SCHEDULED, DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(scheduled));
+        return cronJob.reference().control(job);
+    }
+
+    /// Empty for a job that was created by hand.
+    static Optional<Instant> scheduledTime(KubeObject cronJob, KubeObject job) {
+        return job.annotation(NewJobs.SCHEDULED)
+                .flatMap(KubernetesTime::parse)
+                .filter(time -> name(cronJob, time).equals(job.name()));
+    }
+
+    private static String name(KubeObject cronJob, Instant scheduled) {
+        return cronJob.name() + "-" + TimeUnit.SECONDS.toMinutes(scheduled.getEpochSecond());
+    }
+}

@@ -1,0 +1,43 @@
+package io.leme.simulation.node;
+
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.format.IpNetwork;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/// The addresses of an IPv4 network, as numbers.
+record Ipv4Range(long first, long size) {
+    /// @param network of IPv4
+    static Ipv4Range of(IpNetwork network) {
+        int first = ByteBuffer.wrap(network.masked().address().address().getAddress()).getInt();
+        return new Ipv4Range(
+                Integer.toUnsignedLong(first), 1L << (Integer.SIZE - network.prefixLength()));
+    }
+
+    /// The pod range of a node; empty if it has none for IPv4.
+    static Optional<Ipv4Range> ofNode(KubeObject node) {
+        return node.spec()
+                .path("podCIDRs")
+                .valueStream()
+                .flatMap(each -> IpNetwork.parse(each.asText()).stream())
+                .filter(network -> network.address().family() == 4)
+                .findFirst()
+                .map(Ipv4Range::of);
+    }
+
+    long end() {
+        return first + size;
+    }
+
+    /// @param offset from the first address
+    String address(long offset) {
+        long bits = first + offset;
+        return (bits >> 24)
+                + "."
+                + (bits >> 16 & 0xFF)
+                + "."
+                + (bits >> 8 & 0xFF)
+                + "."
+                + (bits & 0xFF);
+    }
+}
