@@ -10,8 +10,11 @@ import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.server.impl.MetadataListener;
+import org.apache.ratis.server.raftlog.segmented.LogTasks;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.SynchronizedStorage;
+import org.apache.ratis.util.UncheckedAutoCloseable;
+import org.apache.ratis.util.function.CheckedRunnable;
 
 /// Syncs the directory of the log after Ratis has created, renamed or deleted a file in it, and
 /// before anything is answered that relies on the file. Ratis 3.3.0 syncs the contents of files
@@ -20,7 +23,7 @@ import org.apache.ratis.server.storage.SynchronizedStorage;
 /// Tests: `SyncOrderTest`, `VoteDurabilityTest`.
 ///
 /// Threads: those on which Ratis changes the files.
-final class DirectorySync {
+final class DirectorySync implements LogTasks.Steps {
     private final Path root;
     private final Path segments;
     private final boolean fsync;
@@ -63,15 +66,17 @@ final class DirectorySync {
         sync("saving the members");
     }
 
-    /// Called when a segment was created or closed, before the next entry is written.
-    void segmentsChanged() {
+    @Override
+    public UncheckedAutoCloseable rolling() {
+        return this::segmentsChanged;
+    }
+
+    private void segmentsChanged() {
         sync("changing the segments of the log");
     }
 
-    /// Called before segments are purged.
-    ///
-    /// @return has to run afterwards, before the next entry is written
-    Runnable purging() {
+    @Override
+    public UncheckedAutoCloseable purging() {
         Runnable free = PurgedFiles.hold(segments);
         return () -> {
             try {
@@ -87,13 +92,10 @@ final class DirectorySync {
         truncations.add(index);
     }
 
-    void beforeTruncation() {
+    @Override
+    public UncheckedAutoCloseable truncating() {
         run("truncating the log", truncation::set);
-    }
-
-    /// Called before the next entry is written, also when the truncation has failed.
-    void afterTruncation() {
-        run("truncating the log", () -> truncation.clearAfter(truncations.remove()));
+        return () -> run("truncating the log", () -> truncation.clearAfter(truncations.remove()));
     }
 
     private void sync(String purpose) {
@@ -106,7 +108,7 @@ final class DirectorySync {
         }
     }
 
-    private void run(String purpose, FileOperation operation) {
+    private void run(String purpose, CheckedRunnable<IOException> operation) {
         try {
             operation.run();
         } catch (IOException e) {
@@ -116,9 +118,5 @@ final class DirectorySync {
             }
             throw new UncheckedIOException(e);
         }
-    }
-
-    private interface FileOperation {
-        void run() throws IOException;
     }
 }

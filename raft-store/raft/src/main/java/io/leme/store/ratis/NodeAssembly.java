@@ -3,7 +3,6 @@ package io.leme.store.ratis;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.consensus.groupcommit.EntryPacing;
@@ -40,14 +39,18 @@ import io.leme.store.telemetry.ProcessorLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.impl.EntrySizeLimits;
+import org.apache.ratis.server.impl.UnsyncedLog;
+import org.apache.ratis.server.raftlog.segmented.LogTasks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +71,10 @@ final class NodeAssembly {
     final RatisReadIndex readIndex;
     final RatisMembership membership;
     final RatisVoter voter;
+    final RatisPeerCalls peerCalls;
+    final StartupReplay replay;
+    final StateMachineBridge bridge;
+    final List<LongConsumer> syncRecorders = new CopyOnWriteArrayList<>();
 
     volatile BooleanSupplier needsCommitsAtOnce = () -> true;
 
@@ -80,8 +87,6 @@ final class NodeAssembly {
     private final LeadershipConfirmation confirmation;
     private final FollowerObserver observer;
     private final AppliedIndex applied;
-    private final StartupReplay replay;
-    private final StateMachineBridge bridge;
     private final CheckpointFetch checkpoints;
     private final CheckpointSender copies;
     private final LeadershipHandover handover;
@@ -110,6 +115,7 @@ final class NodeAssembly {
 
         channels = new PeerChannels(settings, threads.calling(), traffic, state::origin);
         service = new PeerService(settings.cluster(), channels.demand());
+        peerCalls = new RatisPeerCalls(service, channels);
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
         observer = newObserver(traffic, electionTimeout);
         applied = new AppliedIndex(state.applied(), threads.completions());
@@ -134,9 +140,12 @@ final class NodeAssembly {
         voter = new RatisVoter(history, server.division());
         membership = new RatisMembership(server, channels, observer, threads.completions());
         entrySizes = new EntrySizeLimits(server.division());
-        RatisMetrics.ofThisProcess().measureSyncs(name(), ticker);
-        RatisMetrics.ofThisProcess().syncDirectory(name(), directory);
-        RatisMetrics.ofThisProcess().beforeWrite(name(), entrySizes::beforeWrite);
+        LogTasks.install(server.division(), directory, entrySizes::beforeWrite);
+        if (settings.fsync()) {
+            RatisMetrics.ofThisProcess().measureSyncs(name(), ticker, syncRecorders);
+        } else {
+            bridge.beforeLogFlush(new UnsyncedLog(server.division()));
+        }
         handover = new LeadershipHandover(server.division(), observer, electionTimeout);
         leadership =
                 new RatisLeadership(
@@ -152,20 +161,8 @@ final class NodeAssembly {
         return new RatisCommittedLog(settings.segments(), bridge);
     }
 
-    LogSpace space() {
-        return bridge;
-    }
-
-    RatisPeerCalls peerCalls() {
-        return new RatisPeerCalls(service, channels);
-    }
-
     StallDetector newStallDetector() {
         return StallDetector.of(server.division(), threads, applied::index);
-    }
-
-    CompletableFuture<Void> replayed() {
-        return replay.done();
     }
 
     private StateMachineBridge newBridge(
@@ -249,7 +246,7 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.start(settings, observer, clock, timeout, voter, ticker);
+        server.start(observer, clock, timeout, voter, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
         every(tickLength(), threads.ticks(), this::checkLeadership);

@@ -26,20 +26,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.RatisInternals;
 import org.jspecify.annotations.Nullable;
 
 /// The replicated log of one member, running. It drives a [ReplicatedState], which is opened before
 /// the log and closed after it.
 public final class RatisNode implements AutoCloseable {
     private final NodeAssembly assembly;
-    private final PeerCalls peerCalls;
-    private final SyncTimes syncs;
     private @Nullable StallDetector stalls;
 
     private RatisNode(NodeAssembly assembly) {
         this.assembly = assembly;
-        peerCalls = assembly.peerCalls();
-        syncs = RatisMetrics.ofThisProcess().syncs(division().getMemberId().toString());
     }
 
     /// Opens the log and joins the cluster. Returns before a leader is known.
@@ -58,6 +55,7 @@ public final class RatisNode implements AutoCloseable {
             Ticker ticker,
             Ticker electionTicker)
             throws IOException {
+        RatisInternals.check();
         LogDirectoryOwner.claim(settings, state.applied());
         new LogInspection(settings.segments(), state.durable()).run();
         RaftThreads threads =
@@ -98,7 +96,7 @@ public final class RatisNode implements AutoCloseable {
     /// Completes when the entries that were applied before the last stop are applied again. That
     /// needs no leader.
     public CompletableFuture<Void> replayed() {
-        return assembly.replayed();
+        return assembly.replay.done();
     }
 
     public EntryLog entryLog() {
@@ -114,7 +112,7 @@ public final class RatisNode implements AutoCloseable {
     }
 
     public PeerCalls peerCalls() {
-        return peerCalls;
+        return assembly.peerCalls;
     }
 
     public Membership membership() {
@@ -131,13 +129,13 @@ public final class RatisNode implements AutoCloseable {
     }
 
     public LogSpace space() {
-        return assembly.space();
+        return assembly.bridge;
     }
 
     /// Calls `recorder` with the nanoseconds of each sync of the log to disk, on the thread that
     /// writes the log: it must be quick.
     public void onSync(LongConsumer recorder) {
-        syncs.onSync(recorder);
+        assembly.syncRecorders.add(recorder);
     }
 
     /// While the condition is false and no caller waits, the leader may delay its commit notices to

@@ -42,9 +42,7 @@ import org.apache.ratis.server.impl.FlushListener;
 import org.apache.ratis.server.impl.InlineReplyExecutor;
 import org.apache.ratis.server.impl.LogWorkerShutdown;
 import org.apache.ratis.server.impl.PauseMonitor;
-import org.apache.ratis.server.impl.RatisInternals;
 import org.apache.ratis.server.impl.TransferControl;
-import org.apache.ratis.server.impl.UnsyncedLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
@@ -78,8 +76,7 @@ final class RatisServer implements AutoCloseable {
             Transport transport,
             Supervisor supervisor)
             throws IOException {
-        RatisInternals.check();
-        RatisNames.check();
+
         keepProcess();
         PeerPort port =
                 new PeerPort(
@@ -132,7 +129,6 @@ final class RatisServer implements AutoCloseable {
     }
 
     void start(
-            RatisSettings settings,
             FollowerObserver observer,
             RaftClock clock,
             ElectionTimeout timeout,
@@ -150,9 +146,7 @@ final class RatisServer implements AutoCloseable {
                     timeout::silenceEnded,
                     () -> TimeUnit.NANOSECONDS.toMillis(timeout.nanos()),
                     () -> voter.history() == Voter.History.INTACT);
-            RatisMetrics.ofThisProcess()
-                    .syncs(division.getMemberId().toString())
-                    .replaceSyncs(settings.fsync() ? null : new UnsyncedLog(division));
+
             server.start();
             started = true;
             ApplyThread.waitWith(division, new StickySignal("apply", ticker));

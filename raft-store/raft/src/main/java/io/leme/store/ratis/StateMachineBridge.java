@@ -78,6 +78,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     /// The position of the last checkpoint that has replaced the state in this process.
     private volatile long replacedIndex = -1;
 
+    private volatile Runnable beforeLogFlush = () -> {};
     private volatile @Nullable EntryCache cache;
 
     private volatile @Nullable SnapshotInfo durable;
@@ -155,6 +156,17 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     public CompletableFuture<Void> truncate(long index) {
         directory.truncationQueued(index);
         return super.truncate(index);
+    }
+
+    /// Has the thread that writes the log run `step` before each flush.
+    void beforeLogFlush(Runnable step) {
+        beforeLogFlush = step;
+    }
+
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        beforeLogFlush.run();
+        return super.flush(index);
     }
 
     @Override

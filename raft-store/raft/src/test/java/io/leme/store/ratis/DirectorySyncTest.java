@@ -3,7 +3,6 @@ package io.leme.store.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.store.ratis.config.PeerIds;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Timing;
@@ -14,15 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.ratis.protocol.RaftGroupMemberId;
-import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Times the tasks of Ratis as the thread does that writes the log.
+/// Runs the steps around the tasks of Ratis, as the thread that writes the log does.
 class DirectorySyncTest {
     private static final long ID = 0xd15c;
     private static final String WORKER =
@@ -31,7 +28,6 @@ class DirectorySyncTest {
     private final List<String> halts = new ArrayList<>();
     private Path segments;
     private DirectorySync sync;
-    private SegmentedRaftLogMetrics timers;
 
     @BeforeEach
     void member(@TempDir Path directory) {
@@ -46,12 +42,9 @@ class DirectorySyncTest {
                                 new Timing(100, 1000),
                                 Optional.empty())
                         .settings();
-        var member = RaftGroupMemberId.valueOf(PeerIds.peer(ID), PeerIds.group(ID));
         var supervisor = new Supervisor("test", (reason, cause) -> halts.add(reason));
         sync = new DirectorySync(settings, supervisor);
-        RatisMetrics.ofThisProcess().syncDirectory(member.toString(), sync);
         segments = settings.segments();
-        timers = new SegmentedRaftLogMetrics(member);
     }
 
     @Test
@@ -60,7 +53,7 @@ class DirectorySyncTest {
         Files.createFile(segments.resolve("log_0-4"));
         sync.truncationQueued(5);
 
-        try (var _ = timers.startTaskExecutionTimer(Class.forName(WORKER + "TruncateLog"))) {
+        try (var _ = sync.begin(Class.forName(WORKER + "TruncateLog"))) {
             assertThat(segments.resolve("truncating")).exists();
         }
 
@@ -75,7 +68,7 @@ class DirectorySyncTest {
         Files.createDirectories(segments);
         Files.createFile(segments.resolve(left));
         sync.truncationQueued(5);
-        var task = timers.startTaskExecutionTimer(Class.forName(WORKER + "TruncateLog"));
+        var task = sync.begin(Class.forName(WORKER + "TruncateLog"));
 
         assertThatThrownBy(task::close).hasMessageContaining(left);
 
@@ -85,7 +78,7 @@ class DirectorySyncTest {
 
     @Test
     void aSyncThatFailsStopsTheMember() throws Exception {
-        var task = timers.startTaskExecutionTimer(Class.forName(WORKER + "StartLogSegment"));
+        var task = sync.begin(Class.forName(WORKER + "StartLogSegment"));
 
         assertThatThrownBy(task::close).isInstanceOf(UncheckedIOException.class);
 

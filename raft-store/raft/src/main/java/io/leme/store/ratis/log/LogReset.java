@@ -18,6 +18,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.impl.RatisInternals;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
@@ -45,6 +46,7 @@ public final class LogReset {
     ///
     /// @throws UnusableLogException when the log is another member's or damaged
     public void inspect(ReplicatedState state) throws IOException {
+        RatisInternals.check();
         LogDirectoryOwner.claim(settings, state.applied());
         new LogInspection(settings.segments(), state.durable()).run();
     }

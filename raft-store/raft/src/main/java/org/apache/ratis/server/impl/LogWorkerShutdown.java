@@ -2,7 +2,7 @@ package org.apache.ratis.server.impl;
 
 import java.util.concurrent.ExecutorService;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.raftlog.segmented.EmptyLogTask;
+import org.apache.ratis.server.raftlog.segmented.LogTasks.EmptyLogTask;
 import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ForwardingExecutorService;
 import org.apache.ratis.util.DataQueue;
 

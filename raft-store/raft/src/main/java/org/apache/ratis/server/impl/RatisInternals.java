@@ -1,5 +1,7 @@
 package org.apache.ratis.server.impl;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -7,20 +9,20 @@ import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentStartEnd;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.AwaitToRun;
@@ -28,6 +30,7 @@ import org.apache.ratis.util.DataBlockingQueue;
 import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.JvmPauseMonitor;
 import org.apache.ratis.util.MemoizedCheckedSupplier;
+import org.apache.ratis.util.MemoizedSupplier;
 import org.apache.ratis.util.PureJavaCrc32C;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeoutExecutor;
@@ -36,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Every private member of Ratis that a patch uses.
 ///
-/// All are looked up when this class is loaded. [#check] runs before the server is built, so that a
+/// All are looked up when this class is loaded. [#check] runs before the log is touched, so that a
 /// version of Ratis that lacks one of them, or has it with another type, stops the start and not a
 /// call much later.
 public final class RatisInternals {
@@ -86,6 +89,9 @@ public final class RatisInternals {
 
     static final PrivateField METADATA_FILE = field(METADATA.type(), "ref", AtomicReference.class);
 
+    public static final PrivateField STATE =
+            field(RaftServerImpl.class, "state", ServerState.class);
+    public static final PrivateField LOG = field(ServerState.class, "log", MemoizedSupplier.class);
     static final PrivateField STORAGE =
             field(ServerState.class, "raftStorage", MemoizedCheckedSupplier.class);
 
@@ -101,11 +107,12 @@ public final class RatisInternals {
             field(LogSegmentStartEnd.class, "CLOSED_SEGMENT_PATTERN", Pattern.class);
 
     /// The thread that writes the log, with its queue.
-    static final PrivateField LOG_WORKER = field(SegmentedRaftLog.class, "fileLogWorker");
+    public static final PrivateField LOG_WORKER = field(SegmentedRaftLog.class, "fileLogWorker");
 
-    static final PrivateField WORKER_QUEUE =
+    public static final PrivateField WORKER_QUEUE =
             field(LOG_WORKER.type(), "queue", DataBlockingQueue.class);
 
+    public static final PrivateField QUEUE_ELEMENTS = field(DataQueue.class, "q", Queue.class);
     static final PrivateField WORKER_EXECUTOR =
             field(LOG_WORKER.type(), "workerThreadExecutor", ExecutorService.class);
     static final PrivateField WORKER_FLUSHED =
@@ -114,6 +121,12 @@ public final class RatisInternals {
     static final PrivateField WORKER_WRITES = field(LOG_WORKER.type(), "writeTasks");
 
     static final PrivateField ACKNOWLEDGED_INDEX = field(WORKER_WRITES.type(), "index", long.class);
+
+    public static final Class<?> WRITE_TASK = logTask("WriteLog");
+    public static final Class<?> START_TASK = logTask("StartLogSegment");
+    public static final Class<?> FINALIZE_TASK = logTask("FinalizeLogSegment");
+    public static final Class<?> PURGE_TASK = logTask("PurgeLog");
+    public static final Class<?> TRUNCATE_TASK = logTask("TruncateLog");
 
     /// The open segment; null between two segments.
     static final PrivateField WORKER_SEGMENT = field(LOG_WORKER.type(), "out");
@@ -151,49 +164,47 @@ public final class RatisInternals {
 
     /// @throws IllegalStateException when Ratis has another version, or lacks a member
     public static void check() {
-        requireNone(MISSING);
+        List<String> missing = MISSING.isEmpty() ? missingFileNames() : MISSING;
         String version = VersionInfo.getSoftwareInfoVersion();
-        if (!EXPECTED_VERSION.equals(version)) {
-            throw new IllegalStateException(unexpected(version));
-        }
-    }
-
-    /// @param missing what a patch needs and this version of Ratis lacks
-    public static void requireNone(List<String> missing) {
-        if (!missing.isEmpty()) {
+        if (!missing.isEmpty() || !EXPECTED_VERSION.equals(version)) {
+            String lacks = missing.isEmpty() ? "" : " and has no " + String.join(", ", missing);
             throw new IllegalStateException(
-                    unexpected(VersionInfo.getSoftwareInfoVersion())
-                            + " and has no "
-                            + String.join(", ", missing));
+                    "Ratis %s is expected, but %s is on the class path%s"
+                            .formatted(EXPECTED_VERSION, version, lacks));
         }
     }
 
-    private static String unexpected(String version) {
-        return "Ratis %s is expected, but %s is on the class path"
-                .formatted(EXPECTED_VERSION, version);
+    /// Checks the names and the header by which the store recognizes the files of the log. With
+    /// others nothing would fail, but a damaged log would go uninspected.
+    private static List<String> missingFileNames() {
+        var missing =
+                new ArrayList<>(
+                        List.of("log_inprogress_1", "log_1-2", "RaftLog1", "raft-meta.conf"));
+        // Ratis' public method for the names of segments deletes empty files.
+        for (PrivateField names : List.of(OPEN_SEGMENTS, CLOSED_SEGMENTS)) {
+            missing.removeIf(((Pattern) names.get(LogSegmentStartEnd.class)).asMatchPredicate());
+        }
+        missing.remove(US_ASCII.decode(SegmentedRaftLogFormat.getHeaderBytebuffer()).toString());
+        Class<?> directory = STORAGE_DIRECTORY.type();
+        missing.remove("" + METADATA_NAME.get(directory) + CONFIGURATION_SUFFIX.get(directory));
+        return missing;
     }
 
-    /// The kinds of tasks of the thread that writes the log, after which their timers are named.
-    public static List<Class<?>> logTasks() {
-        return Arrays.stream(LOG_WORKER.type().getDeclaredClasses())
-                .filter(nested ->
-                        nested.getSuperclass().getEnclosingClass() == SegmentedRaftLog.class)
-                .toList();
+    private static Class<?> logTask(String name) {
+        for (Class<?> nested : LOG_WORKER.type().getDeclaredClasses()) {
+            if (nested.getSimpleName().equals(name)) {
+                return nested;
+            }
+        }
+        addMissing(LOG_WORKER.type(), name);
+        return void.class;
     }
 
-    /// Whether Ratis takes a file of this name for a segment. Its public method for that deletes
-    /// empty files.
-    public static boolean isSegment(String name) {
-        return Stream.of(OPEN_SEGMENTS, CLOSED_SEGMENTS)
-                .anyMatch(names ->
-                        ((Pattern) names.get(LogSegmentStartEnd.class)).matcher(name).matches());
-    }
-
-    /// The name of the file with the last applied configuration.
-    public static String configurationFile() {
-        return ""
-                + METADATA_NAME.get(STORAGE_DIRECTORY.type())
-                + CONFIGURATION_SUFFIX.get(STORAGE_DIRECTORY.type());
+    /// @param owner `void` if it is the type of a missing field, which is listed already
+    private static void addMissing(Class<?> owner, String name) {
+        if (owner != void.class) {
+            MISSING.add(owner.getSimpleName() + "." + name);
+        }
     }
 
     /// A field whose values a patch casts or replaces.
@@ -211,10 +222,7 @@ public final class RatisInternals {
             field.setAccessible(true);
             return new PrivateField(field);
         } catch (NoSuchFieldException otherVersion) {
-            // Without a type the field that would have it is missing, and listed already.
-            if (owner != void.class) {
-                MISSING.add(owner.getSimpleName() + "." + name);
-            }
+            addMissing(owner, name);
             return new PrivateField(null);
         }
     }
@@ -225,9 +233,9 @@ public final class RatisInternals {
         try {
             return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
                     .findVirtual(owner, name, type);
-        } catch (ReflectiveOperationException otherVersion) {
-            MISSING.add(owner.getSimpleName() + "." + name);
-            return MethodHandles.empty(type.insertParameterTypes(0, owner));
+        } catch (ReflectiveOperationException | IllegalArgumentException otherVersion) {
+            addMissing(owner, name);
+            return MethodHandles.empty(type);
         }
     }
 
