@@ -33,6 +33,11 @@
     <allow pkg="io.leme.store.base"/>
   </subpackage>
 
+  <subpackage name="net">
+    <allow pkg="io.netty"/>
+    <allow pkg="io.leme.store.net"/>
+  </subpackage>
+
   <subpackage name="error">
     <disallow pkg="org.slf4j"/>
     <allow pkg="io.leme.store.error"/>
@@ -166,6 +171,7 @@
 
     <subpackage name="transport">
       <allow pkg="io.netty"/>
+      <allow pkg="io.leme.store.net"/>
     </subpackage>
   </subpackage>
 
@@ -282,6 +288,7 @@
     <allow pkg="javax.naming"/>
     <allow pkg="io.grpc"/>
     <allow pkg="io.netty"/>
+    <allow pkg="io.leme.store.net"/>
     <allow pkg="com.google.protobuf"/>
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.store.tls"/>

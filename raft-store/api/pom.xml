@@ -13,7 +13,7 @@
   <artifactId>leme-store-api</artifactId>
 
   <name>Leme store api</name>
-  <description>Commands and their encoding, errors, metrics, group commit, and the interfaces of a replicated log.</description>
+  <description>Commands and their encoding, errors, metrics, group commit, shared Netty code, and the interfaces of a replicated log.</description>
 
   <properties>
     <leme.module>io.leme.store.api</leme.module>
@@ -35,6 +35,12 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+    </dependency>
+    <!-- For the package `net`. Optional, so that modules without a port do not see Netty. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 

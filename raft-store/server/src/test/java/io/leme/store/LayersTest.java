@@ -144,7 +144,9 @@ final class LayersTest {
 
     @Test
     void nettyStaysAtThePortsOfClientsAndPeers() {
-        onlyIn(List.of(ROOT, ROOT + ".rpc..", ROOT + ".ratis.transport"), "io.netty..");
+        onlyIn(
+                List.of(ROOT, ROOT + ".rpc..", ROOT + ".net", ROOT + ".ratis.transport"),
+                "io.netty..");
     }
 
     /// Rows of an etcd hold messages, too.

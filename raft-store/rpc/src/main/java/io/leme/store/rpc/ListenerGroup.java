@@ -6,21 +6,19 @@ import io.leme.store.base.Ticker;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.MemberSettings.Connections;
 import io.leme.store.config.SocketUrl;
+import io.leme.store.net.NettyPorts;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.limit.TcpKeepAlive;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.ssl.SslContext;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -63,8 +61,9 @@ final class ListenerGroup implements AutoCloseable {
         this.member = member;
         this.buffers = buffers;
         this.tls = member.security().client().map(ServerTls::of);
-        this.accepting = group("client-accept", 1);
-        this.loops = group("client-loop", Runtime.getRuntime().availableProcessors());
+        this.accepting = NettyPorts.eventLoops("client-accept", 1);
+        this.loops =
+                NettyPorts.eventLoops("client-loop", Runtime.getRuntime().availableProcessors());
     }
 
     EventLoopGroup loops() {
@@ -176,10 +175,5 @@ final class ListenerGroup implements AutoCloseable {
         servers.forEach(Server::shutdownNow);
         var _ = loops.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
         var _ = accepting.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
-    }
-
-    private static EventLoopGroup group(String name, int threads) {
-        return new MultiThreadIoEventLoopGroup(
-                threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
     }
 }

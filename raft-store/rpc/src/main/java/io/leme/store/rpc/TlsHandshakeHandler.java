@@ -1,18 +1,15 @@
 package io.leme.store.rpc;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
-import io.leme.common.tls.PlainHttp;
 import io.leme.store.base.HandshakeFailureLog;
 import io.leme.store.base.Ticker;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.leme.store.net.PlainHttpHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /// Performs the TLS handshake of a connection, and continues with the protocol that client and
@@ -69,18 +66,5 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var _ = context.close();
-    }
-
-    /// Answers a request without TLS. The handshake then fails, which closes the connection.
-    private static final class PlainHttpHandler extends ChannelInboundHandlerAdapter {
-        @Override
-        public void channelRead(ChannelHandlerContext context, Object bytes) {
-            Optional<byte[]> response = PlainHttp.responseTo(((ByteBuf) bytes).nioBuffer());
-            if (response.isPresent()) {
-                var _ = context.writeAndFlush(Unpooled.wrappedBuffer(response.get()));
-            }
-            context.pipeline().remove(this);
-            context.fireChannelRead(bytes);
-        }
     }
 }

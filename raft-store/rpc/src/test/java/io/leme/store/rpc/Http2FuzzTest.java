@@ -1,7 +1,7 @@
 package io.leme.store.rpc;
 
-import static io.leme.store.rpc.Http2Frames.END_HEADERS;
-import static io.leme.store.rpc.Http2Frames.END_STREAM;
+import static io.leme.store.net.Http2Frames.END_HEADERS;
+import static io.leme.store.net.Http2Frames.END_STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -9,6 +9,8 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
 import io.leme.fixtures.fuzz.FuzzInputs;
 import io.leme.fixtures.fuzz.FuzzTarget;
+import io.leme.store.net.Http2Frames;
+import io.leme.store.net.Http2Responses;
 import io.leme.store.rpc.call.MalformedRequests;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
@@ -100,7 +102,7 @@ class Http2FuzzTest implements FuzzTarget {
         Http2Responses actual = fast.exchange(input, FuzzInputs.pieceBytes(input));
         Http2Responses expected = usual.exchange(input, FuzzInputs.pieceBytes(input));
         // An error drops the responses that are not sent yet, and which these are may differ.
-        if (actual.hasErrors || expected.hasErrors) {
+        if (actual.hasErrors() || expected.hasErrors()) {
             return false;
         }
         assertThat(actual.ended).isEqualTo(expected.ended);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.BytePool;
+import io.leme.store.net.Http2Frames;
 import io.leme.wire.rpc.KVGrpc;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;

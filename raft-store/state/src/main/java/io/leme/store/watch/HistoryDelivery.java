@@ -1,7 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EventSelection;
-import io.leme.store.watch.event.RevisionBatcher;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 

@@ -1,6 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EventSelection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

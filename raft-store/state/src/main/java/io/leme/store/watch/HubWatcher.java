@@ -1,6 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EventSelection;
 import org.jspecify.annotations.Nullable;
 
 /// One watcher. All fields belong to the hub's thread. A member may have a hundred thousand

@@ -1,8 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EncodedEvent;
-import io.leme.store.watch.event.EventEncoder;
-import io.leme.store.watch.event.RevisionBatcher;
 import java.util.Iterator;
 import java.util.List;
 

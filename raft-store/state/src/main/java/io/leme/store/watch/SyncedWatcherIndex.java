@@ -2,7 +2,6 @@ package io.leme.store.watch;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.watch.event.EventSelection;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

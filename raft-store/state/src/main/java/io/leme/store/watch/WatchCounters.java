@@ -1,6 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EventSelection;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

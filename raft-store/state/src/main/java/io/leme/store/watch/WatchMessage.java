@@ -1,7 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EventBatch;
-
 /// A message for a stream. `revision` is that of the response header.
 public sealed interface WatchMessage {
     /// The watch id of responses that belong to no watcher.

@@ -1,6 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EventBatch;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;

@@ -1,7 +1,5 @@
 package io.leme.store.watch;
 
-import io.leme.store.watch.event.EventSelection;
-
 /// A request to create a watcher. With an `id` of 0 the server chooses one; a `startRevision` of 0
 /// means the next revision.
 public record WatcherSpec(

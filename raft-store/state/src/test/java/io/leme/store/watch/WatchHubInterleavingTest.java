@@ -6,7 +6,6 @@ import io.leme.fixtures.Interleavings;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.mvcc.revision.RevisionEvents;
-import io.leme.store.watch.event.EventSelection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

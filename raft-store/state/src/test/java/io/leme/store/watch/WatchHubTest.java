@@ -8,8 +8,6 @@ import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.watch.ScriptedStore.Change;
-import io.leme.store.watch.event.EventBatch;
-import io.leme.store.watch.event.EventSelection;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.Event;
-import io.leme.store.watch.event.EncodedEvent;
-import io.leme.store.watch.event.RevisionBatcher;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

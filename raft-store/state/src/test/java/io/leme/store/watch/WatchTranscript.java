@@ -3,7 +3,6 @@ package io.leme.store.watch;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.watch.ScriptedStore.Change;
-import io.leme.store.watch.event.EventSelection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

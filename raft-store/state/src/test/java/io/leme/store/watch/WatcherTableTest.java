@@ -3,7 +3,6 @@ package io.leme.store.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.KeyInterval;
-import io.leme.store.watch.event.EventSelection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

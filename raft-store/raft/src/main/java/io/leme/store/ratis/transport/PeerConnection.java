@@ -1,6 +1,7 @@
 package io.leme.store.ratis.transport;
 
 import io.leme.store.error.GrpcCode;
+import io.leme.store.net.EmptyFlushFilter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,13 +1,11 @@
 package io.leme.store.ratis.transport;
 
 import io.leme.store.base.Ticker;
+import io.leme.store.net.NettyPorts;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -35,10 +33,7 @@ public final class PeerEventLoop implements AutoCloseable {
 
     /// @param electionTimeout also the time after which a quiet connection is pinged
     public PeerEventLoop(Duration electionTimeout) {
-        this(
-                new MultiThreadIoEventLoopGroup(
-                        1, new DefaultThreadFactory("peer-loop", true), NioIoHandler.newFactory()),
-                electionTimeout);
+        this(NettyPorts.eventLoops("peer-loop", 1), electionTimeout);
     }
 
     /// @param group has one loop

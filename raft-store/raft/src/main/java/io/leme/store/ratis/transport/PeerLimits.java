@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.net.NettyPorts;
 import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -138,11 +139,9 @@ final class PeerLimits {
             }
         }
 
-        /// Bypasses the handlers, because they would wait for the other side to read.
         private void evict() {
             forget();
-            var first = connection.pipeline().firstContext();
-            var _ = first == null ? connection.close() : first.close();
+            NettyPorts.disconnect(connection);
         }
 
         private void forget() {

@@ -1,35 +1,28 @@
 package io.leme.store.ratis.transport;
 
-import io.leme.common.tls.PlainHttp;
 import io.leme.store.base.HandshakeFailureLog;
 import io.leme.store.base.Ticker;
+import io.leme.store.net.NettyPorts;
+import io.leme.store.net.PlainHttpHandler;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
-import io.netty.handler.codec.http2.Http2SecurityUtil;
-import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.net.SocketAddress;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.slf4j.LoggerFactory;
 
@@ -39,12 +32,6 @@ import org.slf4j.LoggerFactory;
 /// A handshake takes as long as a thousand messages, or much longer just after the start. Its
 /// computations run on threads of their own, so that heartbeats don't wait for them.
 public final class PeerTlsHandlers {
-    /// TLS 1.3 has only these, and settings don't restrict them.
-    private static final List<String> TLS_13_CIPHER_SUITES =
-            List.of(
-                    "TLS_AES_128_GCM_SHA256",
-                    "TLS_AES_256_GCM_SHA384",
-                    "TLS_CHACHA20_POLY1305_SHA256");
 
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
     private static final int HANDSHAKE_THREADS = 2;
@@ -92,21 +79,12 @@ public final class PeerTlsHandlers {
     }
 
     private static SslContext context(SslContextBuilder builder, PeerTls tls) throws SSLException {
-        List<String> suites =
-                tls.cipherSuites().isEmpty()
-                        ? Http2SecurityUtil.CIPHERS
-                        : Stream.concat(tls.cipherSuites().stream(), TLS_13_CIPHER_SUITES.stream())
-                                .toList();
-        return builder.sslProvider(SslProvider.JDK)
-                .protocols(tls.protocols())
-                .ciphers(suites, SupportedCipherSuiteFilter.INSTANCE)
+        return NettyPorts.tls(
+                        builder,
+                        tls.protocols(),
+                        tls.cipherSuites(),
+                        ApplicationProtocolNames.HTTP_2)
                 .trustManager(tls.trust())
-                .applicationProtocolConfig(
-                        new ApplicationProtocolConfig(
-                                ApplicationProtocolConfig.Protocol.ALPN,
-                                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
-                                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
-                                ApplicationProtocolNames.HTTP_2))
                 .build();
     }
 
@@ -117,6 +95,7 @@ public final class PeerTlsHandlers {
 
     void accept(Channel channel) {
         SocketAddress client = channel.remoteAddress();
+        channel.pipeline().addLast(new PlainHttpHandler());
         add(
                 channel,
                 accepting.newHandler(channel.alloc(), handshakes),
@@ -129,8 +108,7 @@ public final class PeerTlsHandlers {
     }
 
     /// Has failures reported from the first bytes on. A connection without any is no failure:
-    /// members and load balancers open such to find out whether a port is open. An HTTP request
-    /// without TLS is answered before it fails.
+    /// members and load balancers open such to find out whether a port is open.
     private static final class FirstBytes extends ChannelInboundHandlerAdapter {
         private final SslHandler tls;
         private final Consumer<Throwable> report;
@@ -142,10 +120,7 @@ public final class PeerTlsHandlers {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
-            Optional<byte[]> response = PlainHttp.responseTo(((ByteBuf) bytes).nioBuffer());
-            if (response.isPresent() && !tls.engine().getUseClientMode()) {
-                var _ = context.writeAndFlush(Unpooled.wrappedBuffer(response.get()));
-            }
+
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addAfter(pipeline.context(tls).name(), null, new FirstFailure(report))
                     .remove(this);

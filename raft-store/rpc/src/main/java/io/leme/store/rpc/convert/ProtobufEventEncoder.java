@@ -4,7 +4,7 @@ import static io.leme.wire.rpc.WatchResponse.EVENTS_FIELD_NUMBER;
 
 import com.google.protobuf.CodedOutputStream;
 import io.leme.store.mvcc.revision.Event;
-import io.leme.store.watch.event.EventEncoder;
+import io.leme.store.watch.EventEncoder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.leme.store.rpc.http2;
 
+import io.leme.store.net.EmptyFlushFilter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.util.concurrent.Future;
 import java.nio.ByteBuffer;
@@ -14,11 +14,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Copies small HTTP/2 frames that are written between two flushes into one buffer. A response has
-/// at least three frames, and each would be passed to the kernel separately. A flush without frames
-/// ends here, because TLS would prepare a record for it.
+/// at least three frames, and each would be passed to the kernel separately.
 ///
 /// Belongs to the connection's event loop.
-public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
+public final class FrameCoalescer extends EmptyFlushFilter {
     /// A larger frame costs more to copy than to send separately.
     private static final int MAX_FRAME_BYTES = 1 << 10;
 
@@ -33,7 +32,6 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
     private List<ChannelPromise> promises = new ArrayList<>();
 
     private long unflushedBytes;
-    private boolean needsFlush;
 
     public BandwidthPings pings() {
         return pings;
@@ -50,9 +48,8 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
             join(context, frame, promise);
         } else {
             send(context);
-            needsFlush = true;
             unflushedBytes += message instanceof ByteBuf frame ? frame.readableBytes() : 0;
-            var _ = context.write(message, promise);
+            super.write(context, message, promise);
         }
     }
 
@@ -124,11 +121,12 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
             return;
         }
         joined = null;
-        needsFlush = true;
         unflushedBytes += full.readableBytes();
         List<ChannelPromise> written = promises;
         promises = new ArrayList<>();
-        var _ = context.write(full).addListener(done -> complete(written, done));
+        ChannelPromise sent = context.newPromise();
+        super.write(context, full, sent);
+        var _ = sent.addListener(done -> complete(written, done));
     }
 
     private static void complete(List<ChannelPromise> promises, Future<?> done) {
@@ -146,10 +144,7 @@ public final class FrameCoalescer extends ChannelOutboundHandlerAdapter {
         pings.flushing(unflushedBytes + (joined == null ? 0 : joined.readableBytes()));
         send(context);
         unflushedBytes = 0;
-        if (needsFlush) {
-            needsFlush = false;
-            context.flush();
-        }
+        super.flush(context);
     }
 
     /// Fails the frames that were not flushed before the connection ended.

@@ -2,6 +2,7 @@ package io.leme.store.rpc.limit;
 
 import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Usage;
+import io.leme.store.net.NettyPorts;
 import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -81,7 +82,7 @@ public final class ConnectionLimit {
             oldest = surplus.size() > MAX_SURPLUS ? surplus.removeFirst() : null;
         }
         if (oldest != null) {
-            disconnect(oldest);
+            NettyPorts.disconnect(oldest);
         }
 
         Future<?> end =
@@ -102,18 +103,12 @@ public final class ConnectionLimit {
 
     private void endSurplus(Channel connection) {
         if (removeSurplus(connection)) {
-            disconnect(connection);
+            NettyPorts.disconnect(connection);
         }
     }
 
     private synchronized boolean removeSurplus(Channel connection) {
         return surplus.remove(connection);
-    }
-
-    /// Bypasses the handlers, because gRPC's would wait for the client to end its calls.
-    private static void disconnect(Channel connection) {
-        var first = connection.pipeline().firstContext();
-        var _ = first == null ? connection.close() : first.close();
     }
 
     synchronized boolean tryAdmit(Channel connection) {

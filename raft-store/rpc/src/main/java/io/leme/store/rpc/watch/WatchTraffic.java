@@ -4,8 +4,8 @@ import io.leme.common.top.KeyGrouping;
 import io.leme.common.top.TrafficKind;
 import io.leme.common.top.TrafficMeter;
 import io.leme.store.rpc.top.CallOrigin;
+import io.leme.store.watch.EventField;
 import io.leme.store.watch.WatchMessage;
-import io.leme.store.watch.event.EventField;
 
 /// Counts the events that one stream is sent, by their keys, while somebody looks at the meter.
 record WatchTraffic(TrafficMeter meter, CallOrigin origin) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.fixtures.fuzz.FuzzInputs;
 import io.leme.fixtures.fuzz.FuzzTarget;
 import io.leme.store.base.BytePool;
-import io.leme.store.rpc.EmbeddedConnection;
+import io.leme.store.net.EmbeddedConnection;
 import io.leme.store.rpc.EmptyServices;
 import io.leme.store.rpc.RawConnection;
 import io.leme.store.rpc.call.InboundMemory;

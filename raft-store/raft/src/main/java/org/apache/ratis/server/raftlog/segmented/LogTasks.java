@@ -58,8 +58,9 @@ public final class LogTasks extends ForwardingQueue<Task> {
         this.beforeWrite = beforeWrite;
     }
 
-    /// Called once, before the server starts. Takes effect when the log is opened, before any other thread can use it. While it opens the log, Ratis queues a task only for one that ends
-    /// before the state, and `LogInspection` has deleted such a log by then.
+    /// Called once, before the server starts. Takes effect when the log is opened, before any other
+    /// thread can use it. While it opens the log, Ratis queues a task only for one that ends before
+    /// the state, and `LogInspection` has deleted such a log by then.
     ///
     /// @param beforeWrite runs before each entry is written
     @SuppressWarnings("unchecked")

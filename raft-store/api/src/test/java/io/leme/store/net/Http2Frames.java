@@ -1,4 +1,4 @@
-package io.leme.store.rpc;
+package io.leme.store.net;
 
 import io.leme.fixtures.fuzz.FuzzInputs;
 import io.netty.buffer.ByteBuf;

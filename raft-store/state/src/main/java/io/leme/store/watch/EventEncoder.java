@@ -1,4 +1,4 @@
-package io.leme.store.watch.event;
+package io.leme.store.watch;
 
 import io.leme.store.mvcc.revision.Event;
 

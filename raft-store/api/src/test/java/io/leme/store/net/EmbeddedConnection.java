@@ -1,4 +1,4 @@
-package io.leme.store.rpc;
+package io.leme.store.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

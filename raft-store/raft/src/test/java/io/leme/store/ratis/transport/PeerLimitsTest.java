@@ -3,8 +3,8 @@ package io.leme.store.ratis.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.consensus.PeerCounters;
-import io.leme.store.rpc.EmbeddedConnection;
-import io.leme.store.rpc.Http2Frames;
+import io.leme.store.net.EmbeddedConnection;
+import io.leme.store.net.Http2Frames;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,16 +1,16 @@
 package io.leme.store.ratis.transport;
 
-import static io.leme.store.rpc.Http2Frames.END_HEADERS;
-import static io.leme.store.rpc.Http2Frames.END_STREAM;
+import static io.leme.store.net.Http2Frames.END_HEADERS;
+import static io.leme.store.net.Http2Frames.END_STREAM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.fuzz.FuzzInputs;
 import io.leme.fixtures.fuzz.FuzzTarget;
 import io.leme.store.error.GrpcCode;
+import io.leme.store.net.EmbeddedConnection;
+import io.leme.store.net.Http2Frames;
+import io.leme.store.net.Http2Responses;
 import io.leme.store.ratis.config.RatisSettings.Address;
-import io.leme.store.rpc.EmbeddedConnection;
-import io.leme.store.rpc.Http2Frames;
-import io.leme.store.rpc.Http2Responses;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameTypes;

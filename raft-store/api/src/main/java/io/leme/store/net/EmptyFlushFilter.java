@@ -1,4 +1,4 @@
-package io.leme.store.ratis.transport;
+package io.leme.store.net;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -6,7 +6,7 @@ import io.netty.channel.ChannelPromise;
 
 /// Drops a flush before which nothing was written. HTTP/2 flushes after every read, and TLS would
 /// prepare a record each time.
-final class EmptyFlushFilter extends ChannelOutboundHandlerAdapter {
+public class EmptyFlushFilter extends ChannelOutboundHandlerAdapter {
     private boolean written;
 
     @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.leme.fixtures.Programs;
 import io.leme.store.base.Bytes;
-import io.leme.store.conformance.process.Tool;
 import io.leme.store.mvcc.hash.KeyBucketRow;
 import io.leme.store.offline.bolt.BoltWriter.Row;
 import io.leme.store.offline.bolt.BoltWriter.Rows;
@@ -66,7 +65,7 @@ class BoltWriterTest {
                                 "deep", rowsWithLongKeys(100)::forEach,
                                 "empty", sink -> {}));
 
-        assertThat(Tool.etcdctl("snapshot", "status", file.toString(), "-w", "json").orFail())
+        assertThat(etcdctlStatus(file))
                 .contains(
                         "\"revision\":" + rows.size(),
                         "\"totalKey\":" + (rows.size() + 100),
@@ -150,5 +149,16 @@ class BoltWriterTest {
 
     private static List<List<Bytes>> pairs(List<Row> rows) {
         return rows.stream().map(row -> List.of(row.key(), row.value().get())).toList();
+    }
+
+    private static String etcdctlStatus(Path file) throws IOException {
+        var command =
+                new ProcessBuilder("etcdctl", "snapshot", "status", file.toString(), "-w", "json");
+        command.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
+        command.environment().put("ETCDCTL_API", "3");
+        Process etcdctl = command.redirectErrorStream(true).start();
+        String output = etcdctl.inputReader().readAllAsString();
+        assertThat(etcdctl.onExit().join().exitValue()).as(output).isZero();
+        return output.strip();
     }
 }

@@ -1,4 +1,4 @@
-package io.leme.store.rpc;
+package io.leme.store.net;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -24,10 +24,10 @@ public final class Http2Responses extends Http2FrameAdapter {
     private final Map<Integer, StringBuilder> open = new HashMap<>();
 
     /// The data and the status of gRPC of each stream that has ended.
-    final Map<Integer, String> ended = new TreeMap<>();
+    public final Map<Integer, String> ended = new TreeMap<>();
 
     /// Whether a stream or the connection has ended with an error of HTTP/2.
-    boolean hasErrors;
+    private boolean hasErrors;
 
     /// @throws AssertionError if a frame says that its sender has failed by itself
     public Http2Responses(byte[] written) throws Http2Exception {
@@ -89,5 +89,9 @@ public final class Http2Responses extends Http2FrameAdapter {
             ChannelHandlerContext context, int lastId, long code, ByteBuf details) {
         hasErrors |= code != Http2Error.NO_ERROR.code();
         assertThat(code).as(details.toString(UTF_8)).isNotEqualTo(Http2Error.INTERNAL_ERROR.code());
+    }
+
+    public boolean hasErrors() {
+        return hasErrors;
     }
 }

@@ -1,4 +1,4 @@
-package io.leme.store.watch.event;
+package io.leme.store.watch;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

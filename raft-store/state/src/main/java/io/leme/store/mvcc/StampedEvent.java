@@ -1,4 +1,4 @@
-package io.leme.store.mvcc.changes;
+package io.leme.store.mvcc;
 
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.Stamp;

@@ -1,12 +1,10 @@
-package io.leme.store.mvcc.changes;
+package io.leme.store.mvcc;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.mvcc.ReadView;
-import io.leme.store.mvcc.Stamps;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;

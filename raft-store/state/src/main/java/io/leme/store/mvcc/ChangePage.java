@@ -1,4 +1,4 @@
-package io.leme.store.mvcc.changes;
+package io.leme.store.mvcc;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.leme.store.server.archive;
+package io.leme.store.server;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.leme.store.server.archive;
+package io.leme.store.server;
 
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.TimelineRow;

@@ -1,4 +1,4 @@
-package io.leme.store.mvcc.changes;
+package io.leme.store.mvcc;
 
 import io.leme.store.base.KeyInterval;
 import java.util.List;
