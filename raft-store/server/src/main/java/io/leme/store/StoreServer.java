@@ -37,6 +37,7 @@ import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
 import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.service.cluster.RevisionClock;
+import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
@@ -72,6 +73,7 @@ public final class StoreServer implements AutoCloseable {
     private final StoreExecutors threads = new StoreExecutors();
     private final PeriodicTasks tasks = new PeriodicTasks(threads.timers);
     private final Metrics metrics = new Metrics();
+    private final StoreMetrics storeMetrics = new StoreMetrics(metrics);
     private final RandomGenerator random = new SecureRandom();
     private final SimpleTokenProvider tokens;
     private final ApplyEventDispatcher events;
@@ -103,7 +105,7 @@ public final class StoreServer implements AutoCloseable {
         StartCheck.run(settings);
         StoreServer server = new StoreServer(ClusterBootstrap.resolve(settings));
         try {
-            server.open(halt, server.openArchive());
+            server.open(halt);
             return server;
         } catch (UnknownFormatException later) {
             server.close();
@@ -161,76 +163,102 @@ public final class StoreServer implements AutoCloseable {
         resources.close();
     }
 
-    private void open(FatalErrorHandler halt, Optional<MemberArchive> archive) throws IOException {
+    /// The data directory, and what follows the state that is in it.
+    private record StateStage(
+            Path root, MemberDisks disks, Applier state, WatchHub hub, MemberLeases leases) {}
+
+    /// The replicated log, and the way to propose commands to it.
+    private record LogStage(RatisNode node, RevisionClock clock, GroupCommit proposals) {}
+
+    /// The services for clients, and the tasks that follow the members of the cluster.
+    private record ServiceStage(
+            ClientPort.Services services, MembershipTasks membership, FormatUpgrade upgrade) {}
+
+    /// Each stage uses only those before it.
+    private void open(FatalErrorHandler halt) throws IOException {
+        Optional<MemberArchive> archive = openArchive();
+        StateStage stored = openState(halt);
+        LogStage log = openLog(stored, halt);
+        ServiceStage served = startServices(stored, log);
+        exportMetrics(stored, log, served.services);
+        archive.ifPresent(it -> startArchive(it, stored, log));
+        ports.open(served.services, log.node, stored.state);
+        publish(served.membership, log.proposals, log.node, served.upgrade);
+        stalls = log.node::stall;
+    }
+
+    private StateStage openState(FatalErrorHandler halt) throws IOException {
         MemberDirectory directory =
                 resources.add("data directory", MemberDirectory.claim(settings));
         beforePeers = Optional.of(directory);
-        Path root = directory.path();
-        MemberDisks disks = MemberDisks.open(root, settings.member().walDirectory());
+        MemberDisks disks = MemberDisks.open(directory.path(), settings.member().walDirectory());
         ports.forgetEarlierListeners();
         resources.add("threads", threads);
-        StoreMetrics storeMetrics = new StoreMetrics(metrics);
-        Applier state = resources.add("state", state(directory.state(), storeMetrics.disk()));
+        RocksLatencyMetrics times = storeMetrics.disk();
+        BackendFactory backends = path -> RocksBackend.open(path, times, Ticker.SYSTEM);
+        Applier state = resources.add("state", new Applier(directory.state(), backends, events));
         WatchHub hub = resources.add("watches", watches(state, halt));
         MemberLeases leases = new MemberLeases(state, settings.cluster().electionTimeout());
         events.join(hub, leases.clock(), leases::load);
         hub.start();
+        return new StateStage(directory.path(), disks, state, hub, leases);
+    }
 
-        RatisNode node = openLog(disks, state, halt);
+    private LogStage openLog(StateStage stored, FatalErrorHandler halt) throws IOException {
+        Applier state = stored.state;
+        var raft = RatisSettingsFactory.of(settings, stored.disks.log());
+        var retention = RatisSettingsFactory.retention(settings);
+        RatisNode node = RatisNode.open(raft, state, halt, retention, Ticker.SYSTEM, Ticker.SYSTEM);
+        resources.add("log", node);
+        beforePeers = Optional.empty();
         var clock =
                 new RevisionClock(
                         InstantSource.system(),
                         Ticker.SYSTEM,
                         state::format,
                         () -> state.position().timeMillis());
-        GroupCommit proposals = proposals(node, hub, clock);
-        node.needsCommitsAtOnce(() -> hub.counts().streams() > 0 || state.auth().hasUsers());
+        GroupCommit proposals = proposals(node, stored.hub, clock);
+        node.needsCommitsAtOnce(() -> stored.hub.counts().streams() > 0 || state.auth().hasUsers());
         node.leadership().addListener(new LeaderLog());
-        leases.start(proposals, node.leadership(), tasks);
+        stored.leases.start(proposals, node.leadership(), tasks);
+        // These count events, so they can't wait for the other metrics.
         storeMetrics.consensus(node.leadership(), proposals);
         node.onSync(storeMetrics.logSyncs());
-        storeMetrics.state(state);
-        storeMetrics.watches(hub);
-        storeMetrics.applied(events.counts());
-        var factory = new ServiceFactory(settings, node, state, proposals, threads, random);
-        ClientPort.Services services = factory.create(tokens, leases.clock(), hub, tasks);
+        return new LogStage(node, clock, proposals);
+    }
+
+    private ServiceStage startServices(StateStage stored, LogStage log) throws IOException {
+        Applier state = stored.state;
+        RatisNode node = log.node;
+        var factory = new ServiceFactory(settings, node, state, log.proposals, threads, random);
+        var services = factory.create(tokens, stored.leases.clock(), stored.hub, tasks);
         events.join(services.maintenanceServices().maintenance().compactions());
-        resources.add(
-                "disk monitor",
-                disks.monitor(
-                        state, node.space(), services.maintenanceServices().quota(), threads));
+        var quota = services.maintenanceServices().quota();
+        resources.add("disk monitor", stored.disks.monitor(state, node.space(), quota, threads));
         var membership = new MembershipTasks(settings, node, services.members(), state, threads);
         var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
         factory.checkInitialState(services.members());
-        membership.compareClocks(tasks, clock);
-        FormatUpgrade upgrade = membership.upgradeFormat(tasks, events.counts(), proposals, clock);
-        storeMetrics.members(services.members()::isLearner);
-        storeMetrics.quota(settings.member().maintenance().quotaBytes(), root);
-        storeMetrics.services(services, events.counts());
-        new OperationMetrics(metrics).of(state, events.counts(), services);
-        new PeerMetrics(metrics, node.leadership().self(), node.peerStats())
-                .register(services.members()::ids);
-        archive.ifPresent(
-                it -> resources.add(it.start(node, state, proposals, clock::now, root, metrics)));
-        ports.open(services, node, state);
-        publish(membership, proposals, node, upgrade);
-        stalls = node::stall;
+        membership.compareClocks(tasks, log.clock);
+        var upgrade = membership.upgradeFormat(tasks, events.counts(), log.proposals, log.clock);
+        return new ServiceStage(services, membership, upgrade);
     }
 
-    private RatisNode openLog(MemberDisks disks, Applier state, FatalErrorHandler halt)
-            throws IOException {
-        RatisNode node =
-                resources.add(
-                        "log",
-                        RatisNode.open(
-                                RatisSettingsFactory.of(settings, disks.log()),
-                                state,
-                                halt,
-                                RatisSettingsFactory.retention(settings),
-                                Ticker.SYSTEM,
-                                Ticker.SYSTEM));
-        beforePeers = Optional.empty();
-        return node;
+    private void exportMetrics(StateStage stored, LogStage log, ClientPort.Services services) {
+        storeMetrics.state(stored.state);
+        storeMetrics.watches(stored.hub);
+        storeMetrics.applied(events.counts());
+        storeMetrics.members(services.members()::isLearner);
+        storeMetrics.quota(settings.member().maintenance().quotaBytes(), stored.root);
+        storeMetrics.services(services, events.counts());
+        new OperationMetrics(metrics).of(stored.state, events.counts(), services);
+        new PeerMetrics(metrics, log.node.leadership().self(), log.node.peerStats())
+                .register(services.members()::ids);
+    }
+
+    private void startArchive(MemberArchive archive, StateStage stored, LogStage log) {
+        InstantSource clock = log.clock::now;
+        resources.add(
+                archive.start(log.node, stored.state, log.proposals, clock, stored.root, metrics));
     }
 
     private Optional<MemberArchive> openArchive() {
@@ -238,11 +266,6 @@ public final class StoreServer implements AutoCloseable {
         return settings.member()
                 .archive()
                 .map(archive -> resources.add(new MemberArchive(archive, clusterId)));
-    }
-
-    private Applier state(Path directory, RocksLatencyMetrics times) {
-        return new Applier(
-                directory, path -> RocksBackend.open(path, times, Ticker.SYSTEM), events);
     }
 
     private WatchHub watches(Applier state, FatalErrorHandler halt) {
