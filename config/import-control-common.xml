@@ -36,6 +36,10 @@
     <allow pkg="io.leme.common.syntax"/>
   </subpackage>
 
+  <subpackage name="tls">
+    <allow pkg="io.leme.common.pem"/>
+  </subpackage>
+
   <subpackage name="x509">
     <allow pkg="org.bouncycastle"/>
     <allow pkg="io.leme.common.x509"/>

@@ -37,8 +37,8 @@
     <!-- `leme top` may ask the store itself. -->
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway.history.store"/>
-    <allow class="io.leme.gateway.server.access.AccessFileException"/>
-    <allow class="io\.leme\.gateway\.server\.access\.ClientKubeconfig.*" regex="true"/>
+    <allow pkg="io.leme.gateway.configfile"/>
+    <allow pkg="io.leme.gateway.kubeconfig"/>
     <allow pkg="io.leme.launcher.terminal"/>
   </subpackage>
 

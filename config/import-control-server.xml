@@ -16,6 +16,7 @@
   <allow pkg="com.fasterxml.jackson"/>
   <allow pkg="io.leme.common"/>
   <allow pkg="io.leme.machinery"/>
+  <allow pkg="io.leme.gateway.configfile"/>
 
   <!-- Assembles the gateway, from the store's client up to the port. -->
   <subpackage name="server">
@@ -26,6 +27,7 @@
 
   <!-- Encryption at rest. Only `kms` speaks gRPC, to a plugin on a Unix socket. -->
   <subpackage name="encryption">
+    <allow pkg="io.leme.gateway.config"/>
     <allow pkg="javax.crypto"/>
     <allow pkg="org.bouncycastle"/>
     <allow pkg="io.leme.gateway.storage" exact-match="true"/>
@@ -50,6 +52,12 @@
 
   <subpackage name="webhook">
     <allow pkg="io.leme.gateway.outbound"/>
+  </subpackage>
+
+  <subpackage name="kubeconfig">
+    <allow pkg="io.leme.gateway.config"/>
+    <allow pkg="io.leme.gateway.outbound"/>
+    <allow pkg="io.leme.gateway.webhook"/>
   </subpackage>
 
   <subpackage name="audit">
@@ -101,10 +109,6 @@
     <allow pkg="io.leme.gateway.storage" exact-match="true"/>
   </subpackage>
 
-  <subpackage name="config">
-    <allow pkg="io.leme.gateway.config"/>
-  </subpackage>
-
   <subpackage name="telemetry">
     <allow pkg="com.sun.management"/>
     <allow pkg="io.micrometer"/>
@@ -112,14 +116,28 @@
   </subpackage>
 
   <subpackage name="authn">
-    <allow pkg="io.leme.gateway.outbound"/>
     <allow pkg="io.leme.gateway.webhook"/>
     <allow pkg="io.leme.gateway.authn"/>
+  </subpackage>
+
+  <subpackage name="openid">
+    <allow pkg="io.leme.gateway.openid"/>
+    <allow pkg="io.leme.gateway.admission"/>
+    <allow pkg="io.leme.gateway.authn"/>
+    <allow pkg="io.leme.gateway.cel"/>
+    <allow pkg="io.leme.gateway.outbound"/>
   </subpackage>
 
   <subpackage name="authz">
     <allow pkg="io.leme.gateway.authn"/>
     <allow pkg="io.leme.gateway.authz"/>
+    <allow pkg="io.leme.gateway.config"/>
+    <subpackage name="config">
+      <allow pkg="io.leme.gateway.admission"/>
+      <allow pkg="io.leme.gateway.cel"/>
+      <allow pkg="io.leme.gateway.kubeconfig"/>
+      <allow pkg="io.leme.gateway.webhook"/>
+    </subpackage>
 
     <subpackage name="node">
       <allow class="io.leme.gateway.admission.pod.PodReferences"/>
@@ -247,6 +265,10 @@
     <allow pkg="io.leme.gateway.authn"/>
     <allow pkg="io.leme.gateway.webhook"/>
     <allow pkg="io.leme.gateway.admission"/>
+    <subpackage name="config">
+      <allow pkg="io.leme.gateway.config"/>
+      <allow pkg="io.leme.gateway.kubeconfig"/>
+    </subpackage>
   </subpackage>
 
   <!-- Decorates a store with memory. -->

@@ -3,6 +3,7 @@ package io.leme.gateway.authn;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.JsonWebToken;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.machinery.audit.AuditAnnotations;

@@ -1,5 +1,6 @@
 package io.leme.gateway.authn;
 
+import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.JsonWebToken;
 import io.leme.common.jwt.SigningAlgorithm;
 import java.security.GeneralSecurityException;

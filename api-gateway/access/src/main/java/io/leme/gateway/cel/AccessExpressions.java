@@ -15,6 +15,7 @@ import io.leme.gateway.authn.AccessExpression;
 import io.leme.gateway.authn.AccessRuleException;
 import io.leme.gateway.cel.library.EvaluationErrorText;
 import io.leme.gateway.cel.schema.CelValueToJson;
+import io.leme.gateway.configfile.ConfigField;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
@@ -73,6 +74,19 @@ public final class AccessExpressions {
                     "compilation failed: " + CelLanguage.problem(language, text, wrong));
         } catch (CelEvaluationException wrong) {
             throw new EvaluationException("compilation failed: " + wrong.getMessage());
+        }
+    }
+
+    /// Compiles a field of a configuration file. An error is reported to the field, and the result
+    /// then always fails.
+    public AccessExpression compile(ConfigField field, ResultType type) {
+        try {
+            return compile(field.requiredText(), type);
+        } catch (EvaluationException wrong) {
+            field.check(!field.hasText(), String.valueOf(wrong.getMessage()));
+            return _ -> {
+                throw new AccessRuleException(field.path() + " is invalid");
+            };
         }
     }
 

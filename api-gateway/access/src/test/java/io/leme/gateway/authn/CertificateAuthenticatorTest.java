@@ -4,8 +4,8 @@ import static io.leme.machinery.pki.SampleIssuer.authority;
 import static io.leme.machinery.pki.SampleIssuer.onlyFor;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.tls.Identity;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.SampleIssuer;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,6 +2,7 @@ package io.leme.gateway.authn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;

@@ -1,8 +1,5 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.access.AnonymousAccess;
-import io.leme.gateway.config.access.AuthorizationSettings;
-import io.leme.gateway.config.access.IdentityProviders;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.serving.KeyPairFiles;
-import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,7 @@ import java.util.Optional;
 /// @param names common names that are accepted; empty for all
 /// @param headers in which proxies name the user
 public record FrontProxySettings(
-        Optional<KeyPairFiles> clientIdentity,
+        Optional<IdentityFiles> clientIdentity,
         Path authority,
         List<String> names,
         ProxyHeaders headers) {
@@ -24,7 +23,7 @@ public record FrontProxySettings(
     }
 
     /// For a gateway that believes no proxy.
-    public FrontProxySettings(KeyPairFiles identity, Path authority, List<String> names) {
+    public FrontProxySettings(IdentityFiles identity, Path authority, List<String> names) {
         this(Optional.of(identity), authority, names, ProxyHeaders.NONE);
     }
 }

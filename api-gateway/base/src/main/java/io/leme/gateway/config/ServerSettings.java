@@ -1,7 +1,6 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.net.InetSocketAddress;
 import java.util.Set;
 
@@ -20,7 +19,7 @@ import java.util.Set;
 public record ServerSettings(
         InetSocketAddress listen,
         StoreAccess store,
-        KeyPairFiles identity,
+        IdentityFiles identity,
         TrustSettings trust,
         Set<BuiltInController> controllers,
         ApiSettings api,

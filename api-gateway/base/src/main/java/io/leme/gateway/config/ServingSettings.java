@@ -1,9 +1,5 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.serving.BrowserSettings;
-import io.leme.gateway.config.serving.ConnectionSettings;
-import io.leme.gateway.config.serving.RequestLimits;
-import io.leme.gateway.config.serving.ShutdownSettings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;

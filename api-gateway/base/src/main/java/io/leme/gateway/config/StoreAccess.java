@@ -1,6 +1,6 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.Optional;
 public record StoreAccess(
         List<String> endpoints,
         Optional<Path> authority,
-        Optional<KeyPairFiles> identity,
+        Optional<IdentityFiles> identity,
         String prefix) {
     public static final String DEFAULT_PREFIX = "/registry";
 

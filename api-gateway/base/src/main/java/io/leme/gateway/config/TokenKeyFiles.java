@@ -1,6 +1,6 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -15,7 +15,7 @@ public record TokenKeyFiles(Path signing, List<Path> verifying) {
     }
 
     /// The key of a certificate, which verifies what it signs.
-    public static TokenKeyFiles of(KeyPairFiles pair) {
+    public static TokenKeyFiles of(IdentityFiles pair) {
         return new TokenKeyFiles(pair.key(), List.of(pair.certificate()));
     }
 }

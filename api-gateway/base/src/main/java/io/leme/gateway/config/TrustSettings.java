@@ -1,6 +1,5 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.serving.ProxyHeaders;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.leme.gateway.outbound;
 
+import io.leme.common.tls.Identity;
 import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.pki.Identity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;

@@ -1,6 +1,6 @@
 package io.leme.gateway.webhook;
 
-import io.leme.machinery.pki.Identity;
+import io.leme.common.tls.Identity;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -1,5 +1,6 @@
 package io.leme.gateway.aggregation;
 
+import io.leme.common.tls.Identity;
 import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.gateway.outbound.OutboundClient;
@@ -7,7 +8,6 @@ import io.leme.gateway.outbound.OutboundRequest;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PkiException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,7 @@
 package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.tls.Identity;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.StatusEditor;
@@ -11,7 +12,6 @@ import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.pki.Identity;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;

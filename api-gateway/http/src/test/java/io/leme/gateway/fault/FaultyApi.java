@@ -15,7 +15,7 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.cache.PatientCaches;
-import io.leme.gateway.config.serving.RequestLimits;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;

@@ -10,7 +10,7 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
-import io.leme.gateway.config.serving.RequestLimits;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;

@@ -3,7 +3,6 @@ package io.leme.launcher.cli;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.pki.AtomicFiles;
@@ -65,14 +64,14 @@ final class GatewayCredentials {
     }
 
     /// Certificate and key of the server.
-    KeyPairFiles identity() {
+    IdentityFiles identity() {
         return settings.identity().orElseGet(this::generateIdentity);
     }
 
-    private KeyPairFiles generateIdentity() {
+    private IdentityFiles generateIdentity() {
         IdentityFiles files =
                 keys().identity("server", CertificateProfile.server("leme", serverNames()));
-        KeyPairFiles identity = UpCommand.keyPair(files);
+        IdentityFiles identity = UpCommand.keyPair(files);
         settings.certificateDirectory().ifPresent(directory -> directory.link(identity));
         return identity;
     }

@@ -1,26 +1,25 @@
 package io.leme.launcher.cli;
 
+import io.leme.gateway.admission.config.AdmissionConfiguration;
+import io.leme.gateway.audit.AuditPolicyFile;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.BuiltInRules;
+import io.leme.gateway.authz.config.AuthorizationFile;
+import io.leme.gateway.authz.config.AuthorizerChain;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
+import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.FrontProxySettings;
+import io.leme.gateway.config.IdentityProviders;
+import io.leme.gateway.config.OpenIdSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
-import io.leme.gateway.config.access.AuthorizationSettings;
-import io.leme.gateway.config.access.IdentityProviders;
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.access.OpenIdSettings;
-import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.config.WebhookSettings;
+import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.encryption.EncryptionFile;
+import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.server.CredentialFiles;
 import io.leme.gateway.server.StartupException;
-import io.leme.gateway.server.access.AccessFileException;
-import io.leme.gateway.server.access.AdmissionConfiguration;
-import io.leme.gateway.server.access.AuditPolicyFile;
-import io.leme.gateway.server.access.AuthorizationFile;
-import io.leme.gateway.server.access.AuthorizerChain;
-import io.leme.gateway.server.access.EncryptionFile;
-import io.leme.gateway.server.access.WebhookKubeconfig;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.IdentityFiles;
@@ -55,7 +54,7 @@ public final class NamedFiles {
             checkAdmission(settings.api());
             checkProviders(settings.api());
             checkAuthorization(settings.api().authorization());
-        } catch (PkiException | AccessFileException e) {
+        } catch (PkiException | ConfigFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
     }
@@ -67,7 +66,7 @@ public final class NamedFiles {
             read(settings.gateway().encryption().file(), EncryptionFile::read);
             checkAudit(settings.gateway().audit());
             checkAdmission(settings.api());
-        } catch (PkiException | AccessFileException e) {
+        } catch (PkiException | ConfigFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
     }
@@ -133,7 +132,7 @@ public final class NamedFiles {
         }
     }
 
-    private static void checkPair(KubeletSettings.ClientFiles files) {
+    private static void checkPair(IdentityFiles files) {
         if (Files.isRegularFile(files.certificate())
                 && Files.isRegularFile(files.key())
                 && !new IdentityFiles(files.certificate(), files.key()).read().isPair()) {

@@ -1,6 +1,6 @@
 package io.leme.launcher.cli;
 
-import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.machinery.meta.User;

@@ -4,14 +4,13 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.StandardInput;
 import io.leme.common.process.SystemdNotifier;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
@@ -241,8 +240,8 @@ public final class UpCommand implements CommandRunner.Command {
                 : given;
     }
 
-    static KeyPairFiles keyPair(IdentityFiles files) {
+    static IdentityFiles keyPair(IdentityFiles files) {
         Path certificate = files.certificate();
-        return new KeyPairFiles(certificate, files.key());
+        return new IdentityFiles(certificate, files.key());
     }
 }

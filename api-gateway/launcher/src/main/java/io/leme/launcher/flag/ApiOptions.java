@@ -1,11 +1,11 @@
 package io.leme.launcher.flag;
 
 import io.leme.gateway.config.Activity;
+import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.TokenNames;
-import io.leme.gateway.config.access.AnonymousAccess;
-import io.leme.gateway.config.access.AuthorizationMode;
-import io.leme.gateway.config.access.AuthorizationSettings;
+import io.leme.gateway.config.AuthorizationMode;
+import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.launcher.flag.access.AccessOptions;
 import io.leme.launcher.flag.access.TokenOptions;
 import io.leme.launcher.flag.option.FlagChecks;

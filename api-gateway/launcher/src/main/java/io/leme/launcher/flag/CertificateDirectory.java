@@ -1,6 +1,6 @@
 package io.leme.launcher.flag;
 
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,17 +15,17 @@ import java.util.Optional;
 /// @param root absolute
 public record CertificateDirectory(Path root) {
     /// The certificate that somebody else has put here.
-    Optional<KeyPairFiles> configured() {
+    Optional<IdentityFiles> configured() {
         boolean found = Files.isReadable(certificate()) && Files.isReadable(key());
         return found && !isGenerated()
-                ? Optional.of(new KeyPairFiles(certificate(), key()))
+                ? Optional.of(new IdentityFiles(certificate(), key()))
                 : Optional.empty();
     }
 
     /// Links a generated certificate and its key, unless that has been done.
     ///
     /// @throws CommandLineException if that would replace a file
-    public void link(KeyPairFiles generated) {
+    public void link(IdentityFiles generated) {
         for (Path file : List.of(certificate(), key())) {
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
                 throw new CommandLineException(

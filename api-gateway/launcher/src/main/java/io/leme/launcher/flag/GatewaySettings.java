@@ -4,14 +4,14 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ public record GatewaySettings(
         String host,
         int port,
         StoreAccess store,
-        Optional<KeyPairFiles> identity,
+        Optional<IdentityFiles> identity,
         Optional<CertificateDirectory> certificateDirectory,
         Optional<Path> clientAuthority,
         Optional<Path> tokens,

@@ -1,9 +1,9 @@
 package io.leme.launcher.flag;
 
-import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class PortOptions {
     }
 
     /// The configured certificate, else the one in `--cert-dir`.
-    static Optional<KeyPairFiles> identity(OptionValues values, FlagChecks checks) {
+    static Optional<IdentityFiles> identity(OptionValues values, FlagChecks checks) {
         return checks.keyPair(values, CERTIFICATE, KEY)
                 .or(() -> directory(values).flatMap(CertificateDirectory::configured));
     }

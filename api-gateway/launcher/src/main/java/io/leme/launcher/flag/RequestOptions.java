@@ -1,9 +1,9 @@
 package io.leme.launcher.flag;
 
+import io.leme.gateway.config.ConnectionSettings;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.serving.ConnectionSettings;
-import io.leme.gateway.config.serving.RequestLimits;
-import io.leme.gateway.config.serving.SniCertificate;
+import io.leme.gateway.config.SniCertificate;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;

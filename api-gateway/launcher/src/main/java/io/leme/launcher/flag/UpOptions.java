@@ -2,8 +2,8 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.EncryptionSettings;
-import io.leme.gateway.config.serving.BrowserSettings;
 import io.leme.launcher.flag.backup.FromOptions;
 import io.leme.launcher.flag.backup.UpBackup;
 import io.leme.launcher.flag.option.FlagChecks;

@@ -2,10 +2,10 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
+import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
-import io.leme.gateway.config.serving.BrowserSettings;
 import io.leme.launcher.flag.backup.UpBackup;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;

@@ -3,6 +3,7 @@ package io.leme.launcher.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.leme.common.tls.Identity;
 import io.leme.fixtures.Programs;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
@@ -15,9 +16,8 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
-import io.leme.gateway.config.serving.RequestLimits;
+import io.leme.gateway.config.KubeletSettings;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Routes;
@@ -54,7 +54,6 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
@@ -170,7 +169,7 @@ final class StreamingGateway implements AutoCloseable {
         IdentityFiles client = keys.identity("client", CertificateProfile.client("the-gateway"));
         var settings =
                 new KubeletSettings(
-                        Optional.of(() -> new KeyPairFiles(client.certificate(), client.key())),
+                        Optional.of(() -> new IdentityFiles(client.certificate(), client.key())),
                         Optional.of(keys.authorityCertificate()),
                         List.of("InternalIP"),
                         Duration.ofMinutes(1),

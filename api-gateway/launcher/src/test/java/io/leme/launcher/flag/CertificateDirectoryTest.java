@@ -3,7 +3,7 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ class CertificateDirectoryTest {
     @Test
     void aKeyWithoutItsCertificateIsNotReplaced(@TempDir Path root) throws Exception {
         Path key = Files.writeString(root.resolve("apiserver.key"), "the operator's");
-        var generated = new KeyPairFiles(root.resolve("server.crt"), root.resolve("server.key"));
+        var generated = new IdentityFiles(root.resolve("server.crt"), root.resolve("server.key"));
 
         assertThatThrownBy(() -> new CertificateDirectory(root).link(generated))
                 .hasMessageContaining(key + " is not part of a pair");

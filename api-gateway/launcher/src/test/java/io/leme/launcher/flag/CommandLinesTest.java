@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.config.BuiltInController;
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +74,7 @@ class CommandLinesTest {
         GatewaySettings settings =
                 gateway(STORE, "--store-cert=" + certificate, "--store-key=" + key);
 
-        assertThat(settings.store().identity()).contains(new KeyPairFiles(certificate, key));
+        assertThat(settings.store().identity()).contains(new IdentityFiles(certificate, key));
     }
 
     @ParameterizedTest

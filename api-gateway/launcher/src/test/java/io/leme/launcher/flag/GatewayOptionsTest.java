@@ -3,16 +3,16 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.AuthorizationMode;
+import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.gateway.config.KubeletSettings;
+import io.leme.gateway.config.OpenIdSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
-import io.leme.gateway.config.access.AnonymousAccess;
-import io.leme.gateway.config.access.AuthorizationMode;
-import io.leme.gateway.config.access.AuthorizationSettings;
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.access.OpenIdSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class GatewayOptionsTest {
                         new StoreAccess(
                                 List.of("https://a:1", "https://b:2"),
                                 Optional.of(file),
-                                Optional.of(new KeyPairFiles(file, file)),
+                                Optional.of(new IdentityFiles(file, file)),
                                 "/k8s"));
         assertThat(settings.notices()).isEmpty();
     }
@@ -131,7 +131,7 @@ class GatewayOptionsTest {
         Path key = Files.writeString(directory.resolve("apiserver.key"), "");
         GatewaySettings filled = gateway(STORE, flag, "--data-dir=/d");
 
-        assertThat(filled.identity()).contains(new KeyPairFiles(certificate, key));
+        assertThat(filled.identity()).contains(new IdentityFiles(certificate, key));
         assertThat(filled.certificateDirectory()).isEmpty();
         assertThat(filled.dataDirectory()).isEqualTo(Path.of("/d"));
     }
@@ -143,8 +143,8 @@ class GatewayOptionsTest {
         Path key = Files.writeString(keys.resolve("server.key"), "");
         var certificates = new CertificateDirectory(directory.resolve("certs"));
 
-        certificates.link(new KeyPairFiles(certificate, key));
-        certificates.link(new KeyPairFiles(certificate, key));
+        certificates.link(new IdentityFiles(certificate, key));
+        certificates.link(new IdentityFiles(certificate, key));
 
         assertThat(directory.resolve("certs/apiserver.key")).isSymbolicLink().isReadable();
         assertThat(certificates.configured()).isEmpty();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.fixtures.Programs;
-import io.leme.gateway.server.access.ProviderServer;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.pki.ProviderServer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -9,14 +9,13 @@ import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
@@ -57,7 +56,7 @@ public final class TestGateway implements AutoCloseable {
                                 Optional.empty(),
                                 Optional.empty(),
                                 StoreAccess.DEFAULT_PREFIX),
-                        new KeyPairFiles(identity.certificate(), identity.key()),
+                        new IdentityFiles(identity.certificate(), identity.key()),
                         new TrustSettings(
                                 Optional.of(authority),
                                 Optional.empty(),

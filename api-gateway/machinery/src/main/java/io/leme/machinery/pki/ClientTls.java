@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.tls.Identity;
 import io.leme.common.x509.ChainTrustManager;
 import io.leme.common.x509.ChainVerifier;
 import io.leme.common.x509.HandshakeTrustManager;

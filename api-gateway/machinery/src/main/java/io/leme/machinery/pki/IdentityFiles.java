@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.tls.Identity;
 import java.nio.file.Path;
 
 /// The files of an identity.
@@ -13,5 +14,14 @@ public record IdentityFiles(Path certificate, Path key) {
     /// @throws PkiException if a file is missing or invalid
     public Identity read() {
         return new Identity(PemFiles.certificates(certificate), PemFiles.privateKey(key));
+    }
+
+    /// Like [#read], and checks that the key belongs to the certificate.
+    public Identity readPair() {
+        Identity identity = read();
+        if (!identity.isPair()) {
+            throw new PkiException(key + " does not belong to " + certificate);
+        }
+        return identity;
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.tls.Identity;
 import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;

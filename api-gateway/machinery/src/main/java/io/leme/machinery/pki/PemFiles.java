@@ -2,6 +2,7 @@ package io.leme.machinery.pki;
 
 import io.leme.common.pem.KeyEncodings;
 import io.leme.common.pem.PemBlock;
+import io.leme.common.tls.Identity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringWriter;

@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.tls.Identity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.bouncycastle.util.Arrays.concatenate;
 
+import io.leme.common.tls.Identity;
 import io.leme.machinery.pki.CertificateRequest.NameKind;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;

@@ -2,6 +2,7 @@ package io.leme.machinery.pki;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.tls.Identity;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;

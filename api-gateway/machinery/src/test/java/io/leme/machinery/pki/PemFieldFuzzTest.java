@@ -3,6 +3,7 @@ package io.leme.machinery.pki;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.tls.Identity;
 import io.leme.fixtures.fuzz.FuzzInputs;
 import io.leme.fixtures.fuzz.FuzzTarget;
 import java.time.Instant;

@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.tls.Identity;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;

@@ -3,6 +3,7 @@ package io.leme.gateway.server;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.PolicyExpressionCheck;
 import io.leme.gateway.admission.RuleSink;
+import io.leme.gateway.admission.config.StaticManifests;
 import io.leme.gateway.admission.policy.MutatingPolicies;
 import io.leme.gateway.admission.policy.ParameterPermissions;
 import io.leme.gateway.admission.policy.PolicyContext;
@@ -12,13 +13,13 @@ import io.leme.gateway.admission.webhook.ValidatingWebhooks;
 import io.leme.gateway.admission.webhook.WebhookContext;
 import io.leme.gateway.cel.RequestExpressions;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
-import io.leme.gateway.server.access.StaticManifests;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.gateway.webhook.WebhookConnections;
 import io.leme.machinery.meta.GroupKind;
@@ -31,7 +32,6 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.PeriodicTask;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -45,7 +45,6 @@ final class AdmissionRules implements AutoCloseable {
     private static final String MUTATING = "MutatingAdmissionPolicy";
     private static final String VALIDATING = "ValidatingAdmissionPolicy";
     private static final String BINDING = "Binding";
-    private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
 
     private final AdmissionWiring.Inputs inputs;
     private final CatalogTypes types;
@@ -181,7 +180,9 @@ final class AdmissionRules implements AutoCloseable {
                                     sink);
                     reloads.add(
                             PeriodicTask.start(
-                                    "admission-manifests", RELOAD_INTERVAL, manifests::reload));
+                                    "admission-manifests",
+                                    ReloadedFile.INTERVAL,
+                                    manifests::reload));
                 });
     }
 

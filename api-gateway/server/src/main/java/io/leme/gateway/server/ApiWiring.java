@@ -6,8 +6,7 @@ import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.server.access.AccessFileException;
-import io.leme.gateway.server.service.ServiceUpkeep;
+import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.telemetry.QueueMetrics;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.workqueue.QueueObserver;
@@ -43,7 +42,7 @@ record ApiWiring(
                     .call(() -> runStages(settings, port, context));
         } catch (InterruptedException | RuntimeException e) {
             context.closer().close();
-            if (e instanceof AccessFileException) {
+            if (e instanceof ConfigFileException) {
                 throw new StartupException(String.valueOf(e.getMessage()), e);
             }
             if (e instanceof StoreException || e instanceof ApiException) {

@@ -2,6 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.gateway.audit.AuditBackend;
 import io.leme.gateway.audit.AuditPolicy;
+import io.leme.gateway.audit.AuditPolicyFile;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.audit.sink.AuditSink;
 import io.leme.gateway.audit.sink.Delivery;
@@ -10,8 +11,7 @@ import io.leme.gateway.audit.sink.LogSink;
 import io.leme.gateway.audit.sink.RotatingFile;
 import io.leme.gateway.audit.sink.WebhookSink;
 import io.leme.gateway.config.AuditSettings;
-import io.leme.gateway.server.access.AuditPolicyFile;
-import io.leme.gateway.server.access.WebhookKubeconfig;
+import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.telemetry.AuditMetrics;
 import io.leme.machinery.memory.MemoryBudget;
 import java.io.IOException;

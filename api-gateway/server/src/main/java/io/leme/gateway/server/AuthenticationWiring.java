@@ -9,29 +9,27 @@ import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenObjects;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authn.WebhookTokenAuthenticator;
-import io.leme.gateway.authn.openid.OpenIdAuthenticator;
-import io.leme.gateway.authn.openid.OpenIdClaims;
-import io.leme.gateway.authn.openid.OpenIdIssuer;
-import io.leme.gateway.authn.openid.TokenRule;
-import io.leme.gateway.authn.openid.UserMapping;
+import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.TokenNames;
+import io.leme.gateway.config.IdentityProviders;
+import io.leme.gateway.config.OpenIdSettings;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.config.access.AnonymousAccess;
-import io.leme.gateway.config.access.IdentityProviders;
-import io.leme.gateway.config.access.OpenIdSettings;
-import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.config.WebhookSettings;
+import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.kubeconfig.WebhookKubeconfig;
+import io.leme.gateway.openid.AuthenticationFile;
+import io.leme.gateway.openid.OpenIdAuthenticator;
+import io.leme.gateway.openid.OpenIdClaims;
+import io.leme.gateway.openid.OpenIdIssuer;
+import io.leme.gateway.openid.TokenRule;
+import io.leme.gateway.openid.UserMapping;
 import io.leme.gateway.registry.CatalogLookup;
-import io.leme.gateway.server.access.AuthenticationFile;
-import io.leme.gateway.server.access.CatalogTokenObjects;
-import io.leme.gateway.server.access.WebhookKubeconfig;
-import io.leme.gateway.server.serving.ReloadedPem;
 import io.leme.gateway.webhook.ReviewCache;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +43,6 @@ import java.util.UUID;
 /// @param authenticator tries all authenticators in turn
 /// @param accounts issues and verifies service account tokens
 record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens accounts) {
-    /// Pause between two looks at the files of authentication and authorization.
-    static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
 
     static AuthenticationWiring of(
             TrustSettings trust, ApiSettings api, CatalogLookup objects, WiringContext context) {
@@ -82,13 +78,13 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
 
     /// Verifies certificates by the authorities that a file has at the time.
     private static CertificateAuthenticator certificates(Path file, WiringContext context) {
-        var authorities = ReloadedPem.certificates(file);
+        var authorities = ReloadedFile.certificates(file);
         var authenticator = new CertificateAuthenticator(authorities, context.wallClock());
         context.closer()
                 .add(
                         PeriodicTask.start(
                                 "authorities",
-                                ReloadedPem.INTERVAL,
+                                ReloadedFile.INTERVAL,
                                 () -> {
                                     if (authorities.reload()) {
                                         authenticator.forget();
@@ -114,7 +110,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
             context.closer()
                     .add(
                             PeriodicTask.start(
-                                    "authentication-config", RELOAD_INTERVAL, file::reload));
+                                    "authentication-config", ReloadedFile.INTERVAL, file::reload));
             authenticators.add(file);
             anonymous = file.anonymous();
         }

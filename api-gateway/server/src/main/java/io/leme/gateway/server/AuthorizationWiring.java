@@ -3,19 +3,20 @@ package io.leme.gateway.server;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.OpenHealth;
+import io.leme.gateway.authz.config.AuthorizationFile;
+import io.leme.gateway.authz.config.AuthorizerChain;
 import io.leme.gateway.authz.node.NodeAuthorizer;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.authz.rbac.ClusterRoleAggregator;
 import io.leme.gateway.authz.rbac.NodeBinding;
 import io.leme.gateway.authz.rbac.RbacAuthorizer;
+import io.leme.gateway.config.AnonymousAccess;
+import io.leme.gateway.config.AuthorizationMode;
+import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.BuiltInController;
-import io.leme.gateway.config.access.AnonymousAccess;
-import io.leme.gateway.config.access.AuthorizationMode;
-import io.leme.gateway.config.access.AuthorizationSettings;
+import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
-import io.leme.gateway.server.access.AuthorizationFile;
-import io.leme.gateway.server.access.AuthorizerChain;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ final class AuthorizationWiring {
                         closer.add(
                                 PeriodicTask.start(
                                         "authorization-config",
-                                        AuthenticationWiring.RELOAD_INTERVAL,
+                                        ReloadedFile.INTERVAL,
                                         file::reload));
                         yield new AuthorizerChain(file.modes(), file);
                     }

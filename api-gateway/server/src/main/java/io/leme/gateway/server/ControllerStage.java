@@ -27,9 +27,6 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.gateway.server.service.ServiceUpkeep;
-import io.leme.gateway.server.serving.AuthorityPublisher;
-import io.leme.gateway.server.serving.Lifecycle;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import java.time.Duration;
@@ -232,9 +229,7 @@ record ControllerStage(
         private RemoteServers remoteServers() {
             var lookup = new CatalogLookup(registry.catalog());
             Optional<IdentityFiles> identity =
-                    trust.frontProxy()
-                            .flatMap(FrontProxySettings::clientIdentity)
-                            .map(files -> new IdentityFiles(files.certificate(), files.key()));
+                    trust.frontProxy().flatMap(FrontProxySettings::clientIdentity);
             return new RemoteServers(
                     lookup,
                     access.services(),

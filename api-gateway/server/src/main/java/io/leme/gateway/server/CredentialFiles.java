@@ -7,7 +7,7 @@ import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.TokenKeyFiles;
-import io.leme.gateway.server.access.AuthenticationFile;
+import io.leme.gateway.openid.AuthenticationFile;
 import io.leme.machinery.pki.PemFiles;
 import java.nio.file.Path;
 import java.security.PrivateKey;

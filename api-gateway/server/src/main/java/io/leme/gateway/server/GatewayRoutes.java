@@ -2,7 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.authz.rbac.KubeletClientBinding;
-import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.http.CatalogHandler;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Routes;

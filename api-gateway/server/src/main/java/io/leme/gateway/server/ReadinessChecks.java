@@ -1,7 +1,6 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.http.probe.HealthCheck;
-import io.leme.gateway.server.serving.Lifecycle;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -10,8 +10,8 @@ import io.leme.client.kv.Compare;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.gateway.config.StoreAccess;
-import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.machinery.pki.ClientTls;
+import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -47,8 +47,8 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
                         .userAgent("leme-gateway");
         boolean secure = access.endpoints().stream().anyMatch(each -> each.startsWith("https:"));
         if (secure) {
-            Path certificate = access.identity().map(KeyPairFiles::certificate).orElse(null);
-            Path key = access.identity().map(KeyPairFiles::key).orElse(null);
+            Path certificate = access.identity().map(IdentityFiles::certificate).orElse(null);
+            Path key = access.identity().map(IdentityFiles::key).orElse(null);
             builder.tls(
                     new TlsMaterial(
                             null,

@@ -1,7 +1,6 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.server.serving.Lifecycle;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;

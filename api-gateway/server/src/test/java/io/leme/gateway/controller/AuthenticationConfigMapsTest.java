@@ -3,7 +3,7 @@ package io.leme.gateway.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.gateway.config.ProxyHeaders;
 import io.leme.gateway.controller.AuthenticationConfigMaps.Authorities;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.machinery.pki.PemFiles;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
 import io.leme.gateway.config.BuiltInPlugin;
-import io.leme.gateway.server.access.ProviderServer;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.release.KubernetesRelease;
+import io.leme.machinery.pki.ProviderServer;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

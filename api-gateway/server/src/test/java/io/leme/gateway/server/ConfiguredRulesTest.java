@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.webhook.ValidatingWebhooks;
 import io.leme.gateway.config.BuiltInPlugin;
-import io.leme.gateway.server.access.AccessFileException;
-import io.leme.gateway.server.access.ProviderServer;
+import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.release.KubernetesRelease;
+import io.leme.machinery.pki.ProviderServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,14 +90,14 @@ class ConfiguredRulesTest extends ConfiguredAdmissionFixture {
     @Test
     void aManifestIsValidatedLikeAnObjectOfTheApi() {
         assertThatThrownBy(() -> startWithPolicy(POLICY.replace("1 > 2", "1 >"), "Deny"))
-                .isInstanceOf(AccessFileException.class)
+                .isInstanceOf(ConfigFileException.class)
                 .hasMessageContainingAll("p.yaml: line 3", "spec.validations[1].expression");
         assertThatThrownBy(() ->
                         startWithPolicy(POLICY.replace("validations:", "validation:"), "Deny"))
-                .isInstanceOf(AccessFileException.class)
+                .isInstanceOf(ConfigFileException.class)
                 .hasMessageContaining("spec.validation");
         assertThatThrownBy(() -> startWithPolicy(POLICY, "Block"))
-                .isInstanceOf(AccessFileException.class)
+                .isInstanceOf(ConfigFileException.class)
                 .hasMessageContainingAll(
                         "p.yaml: line 13",
                         "\"b.static.k8s.io\" is invalid: spec.validationActions[0]");

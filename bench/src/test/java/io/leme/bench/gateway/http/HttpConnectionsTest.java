@@ -3,8 +3,8 @@ package io.leme.bench.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.tls.Identity;
 import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.netty.handler.codec.http.HttpMethod;

@@ -1,6 +1,6 @@
 package io.leme.gateway.http.connect;
 
-import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.http.wire.BackendConnection;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.status.ApiErrors;

@@ -1,8 +1,8 @@
 package io.leme.gateway.http.connect;
 
-import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.common.tls.Identity;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
@@ -44,11 +44,7 @@ final class KubeletTls implements Backends.Tls {
         try {
             return context(
                     new Keys(
-                            settings.identity()
-                                    .map(Supplier::get)
-                                    .map(files ->
-                                            new IdentityFiles(files.certificate(), files.key()))
-                                    .map(IdentityFiles::read),
+                            settings.identity().map(Supplier::get).map(IdentityFiles::read),
                             settings.authority()
                                     .filter(_ -> verified)
                                     .map(PemFiles::certificates)));

@@ -15,8 +15,8 @@ import com.linecorp.armeria.server.ServerErrorHandler;
 import com.linecorp.armeria.server.ServerPort;
 import com.linecorp.armeria.server.ServiceConfig;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import io.leme.gateway.config.ConnectionSettings;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.StatusReply;
 import io.leme.machinery.clock.WaitLimit;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /// The HTTPS server: HTTP/1.1 and HTTP/2, with optional client certificates.
 ///
 /// On close, watches end first, so that their clients reconnect elsewhere; then requests in
-/// progress complete, as [io.leme.gateway.config.serving.ShutdownSettings] says.
+/// progress complete, as [io.leme.gateway.config.ShutdownSettings] says.
 public final class ArmeriaServer implements AutoCloseable {
     /// The largest request body, as in kube-apiserver.
     static final int MAX_BODY_BYTES = 3 * 1024 * 1024;

@@ -1,6 +1,6 @@
 package io.leme.gateway.http.engine;
 
-import io.leme.gateway.config.serving.ShutdownSettings;
+import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.http.Reply;
 import io.leme.machinery.clock.WaitLimit;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.leme.gateway.http.engine;
 
-import io.leme.gateway.config.serving.CipherSuite;
-import io.leme.gateway.config.serving.KeyExchange;
-import io.leme.gateway.config.serving.TlsPolicy;
-import io.leme.machinery.pki.Identity;
+import io.leme.common.tls.Identity;
+import io.leme.gateway.config.CipherSuite;
+import io.leme.gateway.config.KeyExchange;
+import io.leme.gateway.config.TlsPolicy;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;

@@ -1,6 +1,6 @@
 package io.leme.gateway.http.engine;
 
-import io.leme.machinery.pki.Identity;
+import io.leme.common.tls.Identity;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.leme.gateway.http.engine;
 
 import com.linecorp.armeria.common.RequestContext;
 import io.leme.common.tls.PlainHttp;
-import io.leme.gateway.config.serving.TlsPolicy;
+import io.leme.gateway.config.TlsPolicy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

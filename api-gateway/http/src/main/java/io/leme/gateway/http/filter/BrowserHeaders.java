@@ -1,6 +1,6 @@
 package io.leme.gateway.http.filter;
 
-import io.leme.gateway.config.serving.BrowserSettings;
+import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;

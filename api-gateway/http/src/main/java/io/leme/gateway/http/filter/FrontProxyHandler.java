@@ -1,7 +1,7 @@
 package io.leme.gateway.http.filter;
 
 import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.gateway.config.ProxyHeaders;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;

@@ -1,7 +1,7 @@
 package io.leme.gateway.http.filter;
 
 import io.leme.common.syntax.GoDuration;
-import io.leme.gateway.config.serving.RequestLimits;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;

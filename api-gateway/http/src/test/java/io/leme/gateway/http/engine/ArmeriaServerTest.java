@@ -2,10 +2,10 @@ package io.leme.gateway.http.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.tls.Identity;
 import io.leme.gateway.http.Reply;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PkiDirectory;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;

@@ -5,10 +5,10 @@ import static java.net.http.HttpResponse.BodyHandlers.ofInputStream;
 import static java.net.http.HttpResponse.BodyHandlers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.config.ConnectionSettings;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.serving.ConnectionSettings;
-import io.leme.gateway.config.serving.ShutdownSettings;
-import io.leme.gateway.config.serving.TlsPolicy;
+import io.leme.gateway.config.ShutdownSettings;
+import io.leme.gateway.config.TlsPolicy;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
 import java.io.InputStream;

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.tls.Identity;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
@@ -14,7 +15,6 @@ import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PkiDirectory;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.leme.gateway.http.engine;
 
+import io.leme.common.tls.Identity;
+import io.leme.gateway.config.BrowserSettings;
+import io.leme.gateway.config.ConnectionSettings;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.serving.BrowserSettings;
-import io.leme.gateway.config.serving.ConnectionSettings;
-import io.leme.gateway.config.serving.RequestLimits;
-import io.leme.gateway.config.serving.ShutdownSettings;
+import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.http.Handler;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PkiDirectory;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http2.Http2CodecUtil;

@@ -3,7 +3,7 @@ package io.leme.gateway.http.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.gateway.config.ProxyHeaders;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;

@@ -8,7 +8,7 @@ import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.BuiltInRules;
-import io.leme.gateway.config.serving.RequestLimits;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.Exchange;

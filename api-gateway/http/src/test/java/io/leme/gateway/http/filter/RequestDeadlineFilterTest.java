@@ -3,7 +3,7 @@ package io.leme.gateway.http.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.config.serving.RequestLimits;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;

@@ -1,9 +1,9 @@
 package io.leme.launcher.flag.access;
 
-import io.leme.gateway.config.access.AuthorizationMode;
-import io.leme.gateway.config.access.AuthorizationSettings;
-import io.leme.gateway.config.access.IdentityProviders;
-import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.config.AuthorizationMode;
+import io.leme.gateway.config.AuthorizationSettings;
+import io.leme.gateway.config.IdentityProviders;
+import io.leme.gateway.config.WebhookSettings;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;

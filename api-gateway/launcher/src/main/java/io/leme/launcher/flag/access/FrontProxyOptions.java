@@ -1,11 +1,11 @@
 package io.leme.launcher.flag.access;
 
 import io.leme.gateway.config.FrontProxySettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
-import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.gateway.config.ProxyHeaders;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +62,7 @@ public final class FrontProxyOptions {
 
     public static Optional<FrontProxySettings> settings(
             OptionValues values, FlagChecks checks, List<String> notices) {
-        Optional<KeyPairFiles> identity = checks.keyPair(values, CERTIFICATE, KEY);
+        Optional<IdentityFiles> identity = checks.keyPair(values, CERTIFICATE, KEY);
         Optional<Path> authority = checks.file(AUTHORITY.name(), values.path(AUTHORITY));
         if (values.path(CERTIFICATE).isPresent()) {
             checks.requireTogether(

@@ -1,6 +1,6 @@
 package io.leme.launcher.flag.access;
 
-import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;

@@ -1,8 +1,8 @@
 package io.leme.launcher.flag.access;
 
 import io.leme.common.jwt.SigningAlgorithm;
-import io.leme.gateway.config.access.OpenIdSettings;
-import io.leme.gateway.config.access.OpenIdSettings.ClaimMapping;
+import io.leme.gateway.config.OpenIdSettings;
+import io.leme.gateway.config.OpenIdSettings.ClaimMapping;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;

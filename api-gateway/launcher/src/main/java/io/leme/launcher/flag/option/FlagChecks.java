@@ -1,6 +1,6 @@
 package io.leme.launcher.flag.option;
 
-import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.machinery.pki.IdentityFiles;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ public record FlagChecks(List<String> problems) {
     }
 
     /// Requires that a certificate and its key are given together, or neither.
-    public Optional<KeyPairFiles> keyPair(OptionValues values, Option certificate, Option key) {
+    public Optional<IdentityFiles> keyPair(OptionValues values, Option certificate, Option key) {
         String certificateFlag = values.nameOf(certificate);
         String keyFlag = values.nameOf(key);
         Optional<Path> certificatePath = values.path(certificate);
@@ -47,7 +47,8 @@ public record FlagChecks(List<String> problems) {
         requireTogether(certificateFlag, certificatePath.isPresent(), keyFlag, keyPath.isPresent());
         Optional<Path> certificateFile = file(certificateFlag, certificatePath);
         Optional<Path> keyFile = file(keyFlag, keyPath);
-        return certificateFile.flatMap(file -> keyFile.map(other -> new KeyPairFiles(file, other)));
+        return certificateFile.flatMap(
+                file -> keyFile.map(other -> new IdentityFiles(file, other)));
     }
 
     /// Requires that store endpoints have the form `http://HOST:PORT` or `https://HOST:PORT`.

@@ -1,6 +1,6 @@
 package io.leme.launcher.flag.serving;
 
-import io.leme.gateway.config.serving.ConnectionSettings;
+import io.leme.gateway.config.ConnectionSettings;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.leme.launcher.flag.serving;
 
-import io.leme.gateway.config.serving.RequestLimits;
-import io.leme.gateway.config.serving.ShutdownSettings;
+import io.leme.gateway.config.RequestLimits;
+import io.leme.gateway.config.ShutdownSettings;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.leme.launcher.flag.serving;
 
-import io.leme.gateway.config.serving.CipherSuite;
-import io.leme.gateway.config.serving.KeyExchange;
-import io.leme.gateway.config.serving.KeyPairFiles;
-import io.leme.gateway.config.serving.SniCertificate;
-import io.leme.gateway.config.serving.TlsPolicy;
+import io.leme.gateway.config.CipherSuite;
+import io.leme.gateway.config.KeyExchange;
+import io.leme.gateway.config.SniCertificate;
+import io.leme.gateway.config.TlsPolicy;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -143,7 +143,7 @@ final class TlsOptions {
             } else {
                 certificates.add(
                         new SniCertificate(
-                                new KeyPairFiles(path(files.getFirst()), path(files.getLast())),
+                                new IdentityFiles(path(files.getFirst()), path(files.getLast())),
                                 names));
             }
         }

@@ -2,8 +2,8 @@ package io.leme.launcher.terminal.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.server.access.AccessFileException;
-import io.leme.gateway.server.access.ClientKubeconfig;
+import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.kubeconfig.ClientKubeconfig;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.codec.JsonText;
 import java.io.IOException;
@@ -110,7 +110,7 @@ public final class ClusterConnection implements AutoCloseable {
         try {
             return config.connect(
                     config.execPlugin().map(each -> ExecCredentials.of(each, terminal)));
-        } catch (AccessFileException unusable) {
+        } catch (ConfigFileException unusable) {
             throw new TerminalFailure("the kubeconfig " + unusable.getMessage());
         }
     }

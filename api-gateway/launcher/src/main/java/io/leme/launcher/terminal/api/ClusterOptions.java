@@ -1,7 +1,7 @@
 package io.leme.launcher.terminal.api;
 
-import io.leme.gateway.server.access.AccessFileException;
-import io.leme.gateway.server.access.ClientKubeconfig;
+import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.kubeconfig.ClientKubeconfig;
 import io.leme.launcher.terminal.text.Terminal;
 import java.io.File;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ public final class ClusterOptions {
             }
             headers.put("User-Agent", List.of(userAgent));
             return new ClusterConnection(config, headers, terminal);
-        } catch (AccessFileException unusable) {
+        } catch (ConfigFileException unusable) {
             throw new TerminalFailure("the kubeconfig " + unusable.getMessage());
         }
     }

@@ -3,7 +3,7 @@ package io.leme.launcher.terminal.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.server.access.ClientKubeconfig.ExecPlugin;
+import io.leme.gateway.kubeconfig.ClientKubeconfig.ExecPlugin;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.codec.JsonText;
 import java.io.IOException;

@@ -3,16 +3,16 @@ package io.leme.launcher.flag.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.gateway.config.CipherSuite;
+import io.leme.gateway.config.ConnectionSettings;
+import io.leme.gateway.config.KeyExchange;
+import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.serving.CipherSuite;
-import io.leme.gateway.config.serving.ConnectionSettings;
-import io.leme.gateway.config.serving.KeyExchange;
-import io.leme.gateway.config.serving.KeyPairFiles;
-import io.leme.gateway.config.serving.RequestLimits;
-import io.leme.gateway.config.serving.SniCertificate;
-import io.leme.gateway.config.serving.TlsPolicy;
+import io.leme.gateway.config.SniCertificate;
+import io.leme.gateway.config.TlsPolicy;
 import io.leme.launcher.flag.CommandLineException;
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ class RequestOptionsTest {
                                 .sniCertificates())
                 .containsExactly(
                         new SniCertificate(
-                                new KeyPairFiles(file, file), List.of("*.a.test", "::1")));
+                                new IdentityFiles(file, file), List.of("*.a.test", "::1")));
     }
 
     @Test

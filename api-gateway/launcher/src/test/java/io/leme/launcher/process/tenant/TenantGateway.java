@@ -4,14 +4,13 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.ServiceRouting;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.config.access.KubeletSettings;
-import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
@@ -38,7 +37,7 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
         var keys = PkiDirectory.open(folder.resolve("pki"), Clock.systemUTC(), new SecureRandom());
         IdentityFiles own =
                 keys.identity("server", CertificateProfile.server("leme", List.of("127.0.0.1")));
-        var pair = new KeyPairFiles(own.certificate(), own.key());
+        var pair = new IdentityFiles(own.certificate(), own.key());
         Path authority = keys.authorityCertificate();
         var server =
                 GatewayServer.start(

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;

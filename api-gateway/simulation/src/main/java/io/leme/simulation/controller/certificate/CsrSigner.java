@@ -1,11 +1,11 @@
 package io.leme.simulation.controller.certificate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.tls.Identity;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.pki.CertificateRequest;
-import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;

@@ -1,0 +1,141 @@
+package io.leme.gateway.openid;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.common.jwt.JsonWebKeys;
+import io.leme.common.jwt.JsonWebToken;
+import io.leme.gateway.authn.SignedPayloads;
+import io.leme.gateway.authn.TokenSignatures;
+import io.leme.gateway.outbound.HttpUrl;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The public keys of an OpenID issuer, from the address in its discovery document. They are
+/// fetched again when none of them verifies a token, but only ten seconds after the last attempt
+/// has ended, so that wrong tokens can't make the gateway flood the issuer.
+///
+/// Threads: any.
+final class IssuerKeys {
+    private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    private final String issuer;
+    private final HttpUrl discoveryUrl;
+    private final Documents documents;
+    private final InstantSource clock;
+    private final ReentrantLock fetching = new ReentrantLock();
+    private volatile KeySet current;
+    private Instant nextFetch = Instant.MIN;
+
+    /// Reads documents of the issuer.
+    @FunctionalInterface
+    interface Documents {
+        /// Blocks for a limited time.
+        JsonNode get(HttpUrl address) throws IOException;
+    }
+
+    /// @param id empty if the issuer gives it none
+    private record IssuerKey(String id, PublicKey key) {}
+
+    /// @param signed the tokens that these keys have verified, which end with them
+    private record KeySet(List<IssuerKey> keys, SignedPayloads signed) {
+        boolean verify(String text, JsonWebToken token) {
+            boolean valid =
+                    keys.stream()
+                            .anyMatch(each ->
+                                    TokenSignatures.isSignedBy(token, each.key(), each.id()));
+            if (valid) {
+                signed.add(text, token.payload());
+            }
+            return valid;
+        }
+    }
+
+    IssuerKeys(OpenIdIssuer issuer, Documents documents, InstantSource clock) {
+        this.issuer = issuer.url();
+        this.discoveryUrl = issuer.discovery();
+        this.documents = documents;
+        this.clock = clock;
+        this.current = new KeySet(List.of(), new SignedPayloads(clock));
+    }
+
+    /// The payload of a token that the present keys have verified a short time ago.
+    Optional<JsonNode> recentlyVerified(String text) {
+        return current.signed().find(text);
+    }
+
+    /// Whether the issuer has signed a token. May wait for the issuer.
+    ///
+    /// @param text from which the token was parsed
+    boolean verify(String text, JsonWebToken token) {
+        KeySet tried = current;
+        if (tried.verify(text, token)) {
+            return true;
+        }
+        refresh();
+        KeySet fetched = current;
+        return !fetched.equals(tried) && fetched.verify(text, token);
+    }
+
+    /// Fetches the keys unless it is too early. If that fails, the previous ones stay.
+    void refresh() {
+        fetching.lock();
+        try {
+            if (!clock.instant().isBefore(nextFetch)) {
+                replaceKeys();
+                nextFetch = clock.instant().plus(PAUSE);
+            }
+        } finally {
+            fetching.unlock();
+        }
+    }
+
+    private void replaceKeys() {
+        try {
+            List<IssuerKey> keys = fetch();
+            if (!keys.equals(current.keys())) {
+                current = new KeySet(keys, new SignedPayloads(clock));
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn(
+                    "The keys of the OpenID issuer {} can't be read: {}",
+                    HttpUrl.parse(issuer),
+                    e.toString());
+        }
+    }
+
+    private List<IssuerKey> fetch() throws IOException {
+        JsonNode discovery = documents.get(discoveryUrl);
+        String named = discovery.path("issuer").asText("");
+        if (!named.equals(issuer)) {
+            throw new IOException("its discovery document is that of '" + named + "'");
+        }
+        String keysUrl = discovery.path("jwks_uri").asText("");
+        if (!keysUrl.startsWith("https://")) {
+            throw new IOException("its jwks_uri is not an https URL");
+        }
+        List<IssuerKey> found = new ArrayList<>();
+        for (JsonNode each : documents.get(HttpUrl.parse(keysUrl)).path("keys")) {
+            try {
+                JsonWebKeys.read(each)
+                        .ifPresent(
+                                key -> found.add(new IssuerKey(each.path("kid").asText(""), key)));
+            } catch (GeneralSecurityException | IllegalArgumentException e) {
+                LOG.warn(
+                        "Skipping a key of the OpenID issuer {}: {}",
+                        HttpUrl.parse(issuer),
+                        e.toString());
+            }
+        }
+        return List.copyOf(found);
+    }
+}

@@ -1,0 +1,11 @@
+package io.leme.gateway.config;
+
+/// The rights of requests without credentials (`--anonymous-auth`).
+public enum AnonymousAccess {
+    /// Read health and version.
+    HEALTH_AND_VERSION,
+    /// That, and what roles grant to the user `system:anonymous`.
+    BY_ROLES,
+    /// Nothing.
+    NONE
+}

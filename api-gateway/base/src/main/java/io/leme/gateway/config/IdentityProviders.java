@@ -1,0 +1,15 @@
+package io.leme.gateway.config;
+
+import java.nio.file.Path;
+import java.util.Optional;
+
+/// The servers of others that vouch for users.
+///
+/// @param openId the issuer of the `--oidc-*` flags
+/// @param file an AuthenticationConfiguration, in place of those flags
+/// @param webhook reviews tokens that nothing else accepts
+public record IdentityProviders(
+        Optional<OpenIdSettings> openId, Optional<Path> file, Optional<WebhookSettings> webhook) {
+    public static final IdentityProviders NONE =
+            new IdentityProviders(Optional.empty(), Optional.empty(), Optional.empty());
+}

@@ -1,0 +1,151 @@
+package io.leme.gateway.server;
+
+import io.leme.client.LemeClient;
+import io.leme.gateway.config.Activity;
+import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.StorageSettings;
+import io.leme.gateway.controller.QuotaFences;
+import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.ObjectStores;
+import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.storage.etcd.EtcdKeySpace;
+import io.leme.gateway.storage.etcd.ReadWindow;
+import io.leme.gateway.storage.format.StorageFormat;
+import io.leme.gateway.storage.keyed.KeyObjectStore;
+import io.leme.gateway.storage.keyed.KeySpace;
+import io.leme.gateway.storage.keyed.StorageFailure;
+import io.leme.gateway.storage.route.GatedKeySpace;
+import io.leme.gateway.storage.route.KeyRoutes;
+import io.leme.gateway.storage.route.ReadOnlyKeySpace;
+import io.leme.gateway.storage.route.WindowedKeySpace;
+import io.leme.gateway.telemetry.StoreCallMetrics;
+import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.workqueue.WorkGate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the object store of each resource in the store that the settings name for it.
+public final class ResourceStores implements ObjectStores {
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceStores.class);
+    private static final GroupResource EVENTS = new GroupResource("", "events");
+
+    /// Resources that are in the store of another. A fence is compared with the resource version of
+    /// a quota, and kube-apiserver looks for the allocated ports beside the services.
+    private static final Map<GroupResource, GroupResource> FOLLOWS =
+            Map.of(
+                    QuotaFences.RESOURCE,
+                    new GroupResource("", "resourcequotas"),
+                    new GroupResource("", "rangeallocations"),
+                    new GroupResource("", "services"));
+
+    private final LongSupplier nanoTime;
+    private final ServerSettings settings;
+    private final StorageFormat format;
+    private final ReadWindow window;
+    private final StoreCallMetrics metrics;
+    private final Map<List<String>, EtcdKeySpace> stores = new HashMap<>();
+    private final Map<List<String>, LemeClient> clients;
+    private final EtcdKeySpace main;
+    private final KeyRoutes routes;
+    private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
+
+    /// @param clients of all stores, by their endpoints
+    /// @param window of the main store
+    public ResourceStores(
+            ServerSettings settings,
+            Map<List<String>, LemeClient> clients,
+            StorageFormat format,
+            ReadWindow window,
+            StoreCallMetrics metrics,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.window = window;
+        this.clients = Map.copyOf(clients);
+        this.metrics = metrics;
+        this.settings = settings;
+        this.format = format;
+        clients.forEach(
+                (endpoints, client) -> stores.put(endpoints, new EtcdKeySpace(client, nanoTime)));
+        this.main = store(settings.store().endpoints());
+        this.routes = new KeyRoutes(main);
+    }
+
+    Map<List<String>, LemeClient> clients() {
+        return clients;
+    }
+
+    StoreCallMetrics metrics() {
+        return metrics;
+    }
+
+    StorageFormat format() {
+        return format;
+    }
+
+    /// The endpoints of the store of a resource.
+    public List<String> endpointsOf(GroupResource resource) {
+        GroupResource placed = FOLLOWS.getOrDefault(resource, resource);
+        return settings.storage().overrideOf(placed).orElse(settings.store().endpoints());
+    }
+
+    @Override
+    public ObjectStore open(StoredType declared) {
+        StoredType type = declared.withRoot(settings.store().prefix());
+        EtcdKeySpace store = store(endpointsOf(type.resource()));
+        if (!store.equals(main)) {
+            Thread.startVirtualThread(() -> reportLeftBehind(type));
+        }
+        KeySpace writer =
+                new MeasuredKeySpace(writer(type.resource(), store), type.resource(), metrics);
+        KeySpace keys = stores.size() == 1 ? writer : routes.route(type.keyPrefix(), store, writer);
+        return new KeyObjectStore(
+                store.equals(main) ? new WindowedKeySpace(keys, window::oldest) : keys,
+                type,
+                format,
+                nanoTime);
+    }
+
+    private KeySpace writer(GroupResource resource, EtcdKeySpace store) {
+        Activity activity = settings.api().activity();
+        StorageSettings storage = settings.storage();
+        if (!activity.writable()) {
+            return new ReadOnlyKeySpace(store);
+        }
+        KeySpace keys =
+                resource.equals(EVENTS) && storage.eventTtl().isPositive()
+                        ? store.expiring(storage.eventTtl(), storage.leaseReuse())
+                        : store;
+        return gate.equals(WorkGate.NONE) ? keys : new GatedKeySpace(keys, gate);
+    }
+
+    /// Objects don't move when their resource gets another store.
+    private void reportLeftBehind(StoredType type) {
+        String prefix = type.keyPrefix();
+        try {
+            // The character after the slash at the end of the prefix is the digit 0.
+            long count =
+                    main.range(prefix, prefix.substring(0, prefix.length() - 1) + '0', 1, 0)
+                            .count();
+            if (count > 0) {
+                LOG.warn(
+                        "The main store still has {} keys below {}. They are not"
+                                + " served, because {} are in the store at {}.",
+                        count,
+                        prefix,
+                        type.resource(),
+                        String.join(",", endpointsOf(type.resource())));
+            }
+        } catch (StorageFailure failure) {
+            LOG.debug("Can't count the keys below {} in the main store", prefix, failure);
+        }
+    }
+
+    private EtcdKeySpace store(List<String> endpoints) {
+        return Objects.requireNonNull(stores.get(endpoints));
+    }
+}
