@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks the Promela models of the rules in which the store departs from Raft, with spin.
-/// `models.txt` lists the searches, and docs/internals/models.md describes the models.
+/// `models.txt` lists the searches, and docs/internals/correctness.md describes the models.
 ///
 /// - `leme.models=large`: makes the searches of `models-large.txt` instead
 @Tag("process")

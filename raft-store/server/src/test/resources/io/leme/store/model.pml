@@ -1,4 +1,4 @@
-/* What all models share. ProtocolModelsTest runs them, and docs/internals/models.md describes them. */
+/* What all models share. ProtocolModelsTest runs them, and docs/internals/correctness.md describes them. */
 
 /*
  * Parameters come from the environment, so that one compilation serves all runs of a model. The

@@ -38,9 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The gaps in the safety of an unpatched Ratis, which docs/internals/ratis-gaps.md describes. Each
-/// test asserts the *wrong* behaviour, so it fails when a release closes the gap and its patch can
-/// go.
+/// The gaps in the safety of an unpatched Ratis, which docs/internals/ratis.md describes. Each test
+/// asserts the *wrong* behaviour, so it fails when a release closes the gap and its patch can go.
 @Tag("server")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PlainRatisGapsTest {
