@@ -14,7 +14,6 @@
   <allow pkg="io.leme"/>
   <allow pkg="org.HdrHistogram"/>
   <allow pkg="org.openjdk.jmh"/>
-  <allow pkg="picocli"/>
   <allow pkg="com.fasterxml.jackson"/>
   <allow pkg="io.grpc"/>
   <allow pkg="io.netty"/>

@@ -1,61 +1,76 @@
 package io.leme.bench;
 
+import io.leme.bench.ceiling.CeilingMain;
+import io.leme.bench.cluster.ClusterCertificates;
+import io.leme.common.cli.BenchCommands;
+import io.leme.common.cli.CommandLine;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
+import java.util.stream.Stream;
+import org.openjdk.jmh.Main;
 
-/// Entry point of `leme bench`: parses the command line and runs a subcommand.
-@Command(
-        name = "leme bench",
-        description = "Measures an etcd v3 endpoint, or Leme beside etcd, also under faults.",
-        mixinStandardHelpOptions = true,
-        subcommands = {
-            PutCommand.class,
-            RangeCommand.class,
-            WatchCommand.class,
-            CompareCommand.class,
-            CostCommand.class,
-            GatewayCommand.class,
-            ClusterCommand.class,
-            OverloadCommand.class,
-            SoakCommand.class,
-            VerifyCommand.class,
-            WorkloadsCommand.class,
-            HistoryCommand.class,
-            ArchiveCommand.class,
-            CertificatesCommand.class,
-            TrainCommand.class,
-            TrainGatewayCommand.class,
-            MicroCommand.class
-        })
-public final class BenchMain implements Runnable {
+/// Entry point of `leme bench`.
+public final class BenchMain {
     /// Stopping takes a few seconds; on a busy machine a minute and more.
     private static final int MAX_SECONDS_TO_STOP = 300;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
 
     private BenchMain() {}
 
     public static void main(String[] arguments) {
-        CommandLine line = new CommandLine(new BenchMain());
-        line.setExecutionExceptionHandler((failure, command, parsed) -> {
-            boolean stopped = failure instanceof InterruptedException;
-            command.getErr().println("leme bench: " + (stopped ? "stopped" : failure.getMessage()));
-            return 1;
-        });
         var ended = new CountDownLatch(1);
         interruptWhenStopped(Thread.currentThread(), ended);
-        int status;
+        int status = 1;
         try {
-            status = line.execute(arguments);
+            status = CommandLine.run(BenchCommands.BENCH, List.of(arguments), BenchMain::run);
+        } catch (InterruptedException _) {
+            System.err.println("leme bench: stopped");
+        } catch (Exception failure) {
+            System.err.println("leme bench: " + failure.getMessage());
         } finally {
             ended.countDown();
         }
         System.exit(status);
+    }
+
+    private static int run(CommandLine line) throws Exception {
+        return switch (line.command().name()) {
+            case "bench put" -> new LoadCommands(line).put();
+            case "bench range" -> new LoadCommands(line).range();
+            case "bench watch" -> new LoadCommands(line).watch();
+            case "bench train" -> new StoreTraining(new LoadCommands(line)).run();
+            case "bench compare" -> new CompareCommand(line).run();
+            case "bench cost" -> new StoreBenchmarks(line).cost();
+            case "bench archive" -> new StoreBenchmarks(line).archive();
+            case "bench gateway" -> new GatewayCommand(line).run();
+            case "bench train-gateway" -> new GatewayCommand(line).train();
+            case "bench cluster" -> new ClusterCommand(line).run();
+            case "bench overload" -> new UpBenchmarks(line).overload();
+            case "bench soak" -> new UpBenchmarks(line).soak();
+            case "bench workloads" -> new UpBenchmarks(line).workloads();
+            case "bench history" -> new UpBenchmarks(line).history();
+            case "bench verify" -> new VerifyCommands(line).store();
+            case "bench verify gateway" -> new VerifyCommands(line).gateway();
+
+            case "bench certificates" -> {
+                var _ = ClusterCertificates.create(Path.of(line.operands().getFirst()));
+                yield 0;
+            }
+            case "bench jmh" -> {
+                Main.main(withAllocationRates(line.operands()).toArray(String[]::new));
+                yield 0;
+            }
+            case "bench ceiling" -> CeilingMain.run(line);
+            default -> throw new IllegalStateException(line.name("leme") + " is not implemented");
+        };
+    }
+
+    /// Adds JMH's allocation profiler unless the arguments name another profiler.
+    static List<String> withAllocationRates(List<String> arguments) {
+        return arguments.contains("-prof")
+                ? arguments
+                : Stream.concat(arguments.stream(), Stream.of("-prof", "gc")).toList();
     }
 
     /// Interrupts the command on a signal, so that it stops the servers it has started and deletes
@@ -71,10 +86,5 @@ public final class BenchMain implements Runnable {
                     }
                 };
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(stop));
-    }
-
-    @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "A subcommand is required.");
     }
 }

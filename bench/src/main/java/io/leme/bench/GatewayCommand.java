@@ -6,228 +6,144 @@ import io.leme.bench.gateway.GatewayRun;
 import io.leme.bench.gateway.GatewayScenario;
 import io.leme.bench.gateway.GatewayScenario.Group;
 import io.leme.bench.gateway.ServerSource;
-import io.leme.bench.gateway.body.ReplicaSetPods;
 import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.gateway.http.KubeconfigFile;
+import io.leme.bench.gateway.train.GatewayTraining;
 import io.leme.bench.gateway.write.FirstCreatesRun;
 import io.leme.bench.gateway.write.LargeObjectRun;
 import io.leme.bench.gateway.write.WriteSizes;
+import io.leme.bench.report.JsonLines;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.StepTable;
 import io.leme.bench.report.TextTable;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import java.util.function.Function;
 
-/// Runs `leme bench gateway`: the load of a Kubernetes cluster on a gateway and its store.
-@Command(
-        name = "gateway",
-        description = {
-            "Drives a gateway and its store, other Kubernetes API servers, or several in turn,"
-                    + " through TLS with the load of a cluster.",
-            "Scenarios with small objects in JSON: create, memory, get, update, lease, list, watch,"
-                    + " or `all` of these. With large objects: patch, of the status of watched pods"
-                    + " in protobuf, and apply, of custom objects.",
-            "Scenarios of new servers: first-small and first-large, the first creates of pods in"
-                    + " protobuf; and cold, which takes two minutes: pods are created and"
-                    + " read and leases renewed, for 10 s each, then all at once for a minute, then"
-                    + " for 10 s each again."
-        },
-        mixinStandardHelpOptions = true)
-final class GatewayCommand implements Callable<Integer> {
-    @Option(
-            names = "--scenarios",
-            split = ",",
-            defaultValue = "all",
-            description = "scenarios to run (${DEFAULT-VALUE})")
-    private List<String> scenarios = List.of();
-
-    @Mixin private ApiServerOptions servers = new ApiServerOptions();
-
-    @Option(
-            names = "--http",
-            paramLabel = "1.1|2",
-            description =
-                    "version of HTTP; Go's clients, such as kubelet and kubectl, use 2"
-                            + " (${DEFAULT-VALUE})")
-    private String http = "2";
-
-    @Option(
-            names = "--pods",
-            description = "pods that are read, changed and listed (${DEFAULT-VALUE})")
-    private int pods = 2000;
-
-    @Option(
-            names = "--watchers",
-            description =
-                    "watchers of one namespace, each on its own connection (${DEFAULT-VALUE})")
-    private int watchers = 100;
-
-    @Option(
-            names = "--watched-writes",
-            defaultValue = "100",
-            description = "writes per second, each sent to every watcher (${DEFAULT-VALUE})")
-    private double watchedWrites;
-
-    @Option(names = "--small-pods", description = "pods of first-small (${DEFAULT-VALUE})")
-    private int smallPods = 1500;
-
-    @Option(
-            names = "--idle",
-            defaultValue = "0",
-            description = "seconds between a start and its first creates (${DEFAULT-VALUE})")
-    private double idleSeconds;
-
-    @Option(
-            names = "--large-pods",
-            description = "pods of first-large and of patch (${DEFAULT-VALUE})")
-    private int largePods = 3000;
-
-    @Option(
-            names = "--pod-bytes",
-            description = "about the size of such a pod in the store (${DEFAULT-VALUE})")
-    private int podBytes = ReplicaSetPods.LARGE_BYTES;
-
-    @Option(
-            names = "--patch-watchers",
-            description = "watchers of the pods of patch; may be 0 (${DEFAULT-VALUE})")
-    private int patchWatchers = 10;
-
-    @Option(names = "--custom-objects", description = "objects of apply (${DEFAULT-VALUE})")
-    private int customObjects = 500;
-
-    @Option(
-            names = "--connections",
-            description = "connections of the other loads (${DEFAULT-VALUE})")
-    private int connections = 32;
-
-    @Option(
-            names = "--streams",
-            description =
-                    "requests in flight on each of them, with HTTP/2; a Go client has one"
-                            + " connection for all its requests (${DEFAULT-VALUE})")
-    private int streams = 1;
-
-    @Option(names = "--rounds", description = "measurements of each scenario (${DEFAULT-VALUE})")
-    private int rounds = 3;
-
-    @Option(
-            names = "--warm-up",
-            defaultValue = "10",
-            description = "seconds of load before the first round (${DEFAULT-VALUE})")
-    private double warmUpSeconds;
-
-    @Option(
-            names = "--ramp",
-            defaultValue = "1",
-            description = "seconds of load before each measurement (${DEFAULT-VALUE})")
-    private double rampSeconds;
-
-    @Option(
-            names = "--seconds",
-            defaultValue = "2",
-            description = "length of each measurement (${DEFAULT-VALUE})")
-    private double seconds;
-
-    @Option(
-            names = "--output",
-            description = "directory of results.txt and results.jsonl (${DEFAULT-VALUE})")
-    private Path output = Path.of("leme-bench-gateway");
-
-    @Override
-    public Integer call() throws IOException, InterruptedException {
-        GatewayPlan plan = plan();
-        var writeSizes =
-                new WriteSizes(smallPods, largePods, podBytes, patchWatchers, customObjects);
-        String machine = MachineDescription.describe() + "; " + conditions(plan);
+/// Runs `leme bench gateway`: the load of a Kubernetes cluster on one or more API servers.
+record GatewayCommand(CommandLine line) implements BenchCommand {
+    int run() throws IOException, InterruptedException {
+        var servers = new ApiServerOptions(line);
+        GatewayPlan plan = plan(servers.servers());
+        var sizes =
+                new WriteSizes(
+                        line.number("--small-pods"),
+                        line.number("--large-pods"),
+                        line.number("--pod-bytes"),
+                        line.number("--patch-watchers"),
+                        line.number("--custom-objects"));
+        Duration idle = line.seconds("--idle");
+        String machine =
+                "%s; %s; %d connections with HTTP/%s, %d in flight on each"
+                        .formatted(
+                                machine(),
+                                servers.describe(plan.servers()),
+                                plan.client().connections(),
+                                line.text("--http"),
+                                plan.client().streams());
         Consumer<String> progress = System.err::println;
-        var files = new ResultFiles(output);
+        var files = new ResultFiles();
         if (!plan.scenarios(Group.COLD).isEmpty()) {
             for (ServerSource server : plan.servers()) {
-                Results cold = new ColdRun(plan, progress).run(server, machine);
-                files.add(cold, StepTable.of(cold));
+                files.add(new ColdRun(plan, progress).run(server, machine), StepTable::of);
             }
         }
         if (!plan.scenarios(Group.FIRST_CREATES).isEmpty()) {
-            Results first =
-                    new FirstCreatesRun(
-                                    plan, writeSizes, LoadOptions.seconds(idleSeconds), progress)
-                            .run(machine + "; " + firstSizes());
-            files.add(first, TextTable.of(first));
+            var run = new FirstCreatesRun(plan, sizes, idle, progress);
+            files.add(run.run(machine + firstSizes(sizes)), TextTable::of);
         }
         if (!plan.scenarios(Group.SMALL_OBJECTS).isEmpty()) {
-            Results small = new GatewayRun(plan, progress).run(machine + "; " + sizes());
-            files.add(small, TextTable.of(small));
+            var run = new GatewayRun(plan, progress);
+            files.add(run.run(machine + smallSizes(plan.sizes())), TextTable::of);
         }
         if (!plan.scenarios(Group.LARGE_OBJECTS).isEmpty()) {
-            Results large =
-                    new LargeObjectRun(plan, writeSizes, progress)
-                            .run(machine + "; " + largeSizes());
-            files.add(large, TextTable.of(large));
+            var run = new LargeObjectRun(plan, sizes, progress);
+            files.add(run.run(machine + largeSizes(sizes)), TextTable::of);
         }
-        return files.isComplete() ? 0 : 1;
+        return files.complete ? 0 : 1;
     }
 
-    private GatewayPlan plan() throws IOException {
+    /// Runs `leme bench train-gateway`.
+    int train() throws IOException, InterruptedException {
+        Path kubeconfig =
+                line.path("--kubeconfig")
+                        .orElseThrow(() -> new UsageException("--kubeconfig is required"));
+        GatewayTraining.run(KubeconfigFile.read(kubeconfig), 1);
+        return 0;
+    }
+
+    private GatewayPlan plan(List<ServerSource> servers) {
         return new GatewayPlan(
-                GatewayScenario.parseAll(scenarios),
-                servers.servers(),
-                servers.directory(),
-                new GatewayPlan.Client(HttpProtocol.of(http), connections, streams),
-                new GatewayPlan.Sizes(pods, watchers, watchedWrites),
+                GatewayScenario.parseAll(line.list("--scenarios")),
+                servers,
+                tempDirectory(),
+                new GatewayPlan.Client(
+                        HttpProtocol.of(line.text("--http")),
+                        line.number("--connections"),
+                        line.number("--streams")),
+                new GatewayPlan.Sizes(
+                        line.number("--pods"),
+                        line.number("--watchers"),
+                        line.decimal("--watched-writes")),
                 new GatewayPlan.Times(
-                        rounds,
-                        LoadOptions.seconds(warmUpSeconds),
-                        LoadOptions.seconds(rampSeconds),
-                        LoadOptions.seconds(seconds),
+                        line.number("--rounds"),
+                        line.seconds("--warm-up"),
+                        line.seconds("--ramp"),
+                        line.seconds("--duration"),
                         GatewayPlan.ColdTimes.DEFAULT));
     }
 
-    private String conditions(GatewayPlan plan) {
+    private String firstSizes(WriteSizes sizes) {
         return String.format(
                 Locale.ROOT,
-                "%s; %d connections with HTTP/%s, %d in flight on each",
-                servers.describe(plan.servers()),
-                connections,
-                http,
-                streams);
+                "; %,d small pods, or %,d of %,d bytes, after %.0f idle s; %d rounds",
+                sizes.smallPods(),
+                sizes.largePods(),
+                sizes.largePodBytes(),
+                seconds("--idle"),
+                line.number("--rounds"));
     }
 
-    private String firstSizes() {
+    private String largeSizes(WriteSizes sizes) {
         return String.format(
                 Locale.ROOT,
-                "%,d small pods, or %,d of %,d bytes, after %.0f idle s; %d rounds",
-                smallPods,
-                largePods,
-                podBytes,
-                idleSeconds,
-                rounds);
+                "; %,d pods of %,d bytes with %d watchers; %d rounds of %.1f s",
+                sizes.largePods(),
+                sizes.largePodBytes(),
+                sizes.watchers(),
+                line.number("--rounds"),
+                seconds("--duration"));
     }
 
-    private String largeSizes() {
+    private String smallSizes(GatewayPlan.Sizes sizes) {
         return String.format(
                 Locale.ROOT,
-                "%,d pods of %,d bytes with %d watchers; %d rounds of %.1f s",
-                largePods,
-                podBytes,
-                patchWatchers,
-                rounds,
-                seconds);
+                "; %,d pods; %,d watchers of %,.0f writes/s; %d rounds of %.1f s",
+                sizes.pods(),
+                sizes.watchers(),
+                sizes.watchedWrites(),
+                line.number("--rounds"),
+                seconds("--duration"));
     }
 
-    private String sizes() {
-        return String.format(
-                Locale.ROOT,
-                "%,d pods; %,d watchers of %,.0f writes/s; %d rounds of %.1f s",
-                pods,
-                watchers,
-                watchedWrites,
-                rounds,
-                seconds);
+    /// Prints results as they are added, and saves all of them so far.
+    private final class ResultFiles {
+        private final StringBuilder text = new StringBuilder();
+        private final StringBuilder json = new StringBuilder();
+        private boolean complete = true;
+
+        void add(Results results, Function<Results, String> table) {
+            String added = results.machine() + System.lineSeparator() + table.apply(results);
+            complete &= results.problems().isEmpty();
+            write("results.txt", text.append(added));
+            write("results.jsonl", json.append(JsonLines.of(results)));
+            System.out.print(added);
+        }
     }
 }

@@ -7,6 +7,8 @@ import io.leme.bench.gateway.OwnServer;
 import io.leme.bench.gateway.RunningServer;
 import io.leme.bench.gateway.ServerCommand;
 import io.leme.bench.gateway.ServerSource;
+import io.leme.common.cli.BenchCommands;
+import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,6 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 class ApiServerOptionsTest {
     private static final long OWN_ID = ProcessHandle.current().pid();
@@ -25,16 +26,16 @@ class ApiServerOptionsTest {
     void aServerOfTheRunIsStartedUnlessOnlyOthersAreNamed() throws IOException {
         assertThat(servers("--java-opts=-Xmx1g")).hasExactlyElementsOfTypes(OwnServer.class);
         assertThat(servers("--against K")).hasExactlyElementsOfTypes(RunningServer.class);
-        assertThat(servers("--against K --start-with run --server up"))
+        assertThat(servers("--kubeconfig K --start-with run --server up"))
                 .hasExactlyElementsOfTypes(OwnServer.class, ServerCommand.class);
     }
 
     @Test
     void processesBelongToTheirServers() throws IOException {
-        assertThat(servers("--against K --server-pid P --server-pid P,P"))
+        assertThat(servers("--kubeconfig K --server-pid P --server-pid P,P"))
                 .map(each -> ((RunningServer) each).processIds().size())
                 .containsExactly(3);
-        assertThat(servers("--against K --server-pid P --against K --server-pid P,P"))
+        assertThat(servers("--kubeconfig K --server-pid P --kubeconfig K --server-pid P,P"))
                 .map(RunningServer.class::cast)
                 .map(each -> each.name() + ": " + each.processIds().size())
                 .containsExactly("other: 1", "other 2: 2");
@@ -43,12 +44,12 @@ class ApiServerOptionsTest {
     @Test
     void wrongOptionsAreNamed() {
         assertThatThrownBy(() -> servers("--server-pid P"))
-                .hasMessage("--server-pid needs --against");
-        assertThatThrownBy(() -> servers("--against K --against K --start-with run"))
-                .hasMessage("--start-with is needed once for each --against");
-        assertThatThrownBy(() -> servers("--against K --server-pid P --start-with run"))
+                .hasMessage("--server-pid needs --kubeconfig");
+        assertThatThrownBy(() -> servers("--kubeconfig K --kubeconfig K --start-with run"))
+                .hasMessage("--start-with is needed once for each --kubeconfig");
+        assertThatThrownBy(() -> servers("--kubeconfig K --server-pid P --start-with run"))
                 .hasMessage("--start-with and --server-pid exclude each other");
-        assertThatThrownBy(() -> servers("--against K --server-pid etcd"))
+        assertThatThrownBy(() -> servers("--kubeconfig K --server-pid etcd"))
                 .hasMessage("--server-pid takes process ids, not etcd");
         assertThatThrownBy(() -> servers("--server down"))
                 .hasMessage("--server is gateway or up, not down");
@@ -65,9 +66,10 @@ class ApiServerOptionsTest {
                         users: [{name: u, user: {token: t}}]
                         """);
         String[] words =
-                Arrays.stream(line.replace("P", "" + OWN_ID).split(" "))
+                Arrays.stream(("gateway " + line).replace("P", "" + OWN_ID).split(" "))
                         .map(word -> word.equals("K") ? kubeconfig.toString() : word)
                         .toArray(String[]::new);
-        return CommandLine.populateCommand(new ApiServerOptions(), words).servers();
+        return new ApiServerOptions(CommandLine.parse(BenchCommands.BENCH, List.of(words)).check())
+                .servers();
     }
 }

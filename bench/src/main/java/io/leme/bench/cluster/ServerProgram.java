@@ -23,11 +23,6 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
         command = List.copyOf(command);
     }
 
-    /// The JVM options in the value of a flag, which separates them by blanks.
-    public static List<String> javaOptions(String flag) {
-        return flag.isBlank() ? List.of() : List.of(flag.strip().split(" +"));
-    }
-
     /// etcd, or a program that accepts its flags, by name on the PATH or by path.
     public static ServerProgram etcd(String name, String binary) {
         return new ServerProgram(name, Kind.STORE, List.of(binary));
@@ -72,6 +67,11 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
     public List<String> commandWithLibrariesIn(Path directory) throws IOException {
         String variable = "ROCKSDB_SHAREDLIB_DIR=" + Files.createDirectories(directory);
         return Stream.concat(Stream.of("env", variable), command.stream()).toList();
+    }
+
+    /// The name, and the version if the program reports one.
+    public String title() {
+        return name + ProgramVersion.of(command);
     }
 
     /// The same program with one more flag.

@@ -2,6 +2,7 @@ package io.leme.bench.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Formats the results as text tables, one for each scenario.
@@ -99,5 +100,16 @@ public final class TextTable {
             text.append(line.toString().stripTrailing()).append(System.lineSeparator());
         }
         return text.toString();
+    }
+
+    /// A table with one row for each label that occurs in any of the columns.
+    public static String ofColumns(List<Map<String, String>> columns) {
+        List<List<String>> rows = new ArrayList<>();
+        for (String label :
+                columns.stream().flatMap(each -> each.keySet().stream()).distinct().toList()) {
+            rows.add(new ArrayList<>(List.of(label)));
+            columns.forEach(column -> rows.getLast().add(column.getOrDefault(label, "-")));
+        }
+        return rows.isEmpty() ? "" : layOut(rows);
     }
 }

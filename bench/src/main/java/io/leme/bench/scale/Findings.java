@@ -1,6 +1,7 @@
 package io.leme.bench.scale;
 
 import io.leme.bench.cluster.ProcessUsage;
+import io.leme.bench.report.Spread;
 import io.leme.bench.report.TextTable;
 import io.leme.bench.scale.client.ClusterCall;
 import io.leme.bench.scale.client.Observations;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /// The figures of one step or of the final check, in the order in which they were found.
@@ -37,7 +37,7 @@ public final class Findings {
     }
 
     void measure(String label, double value) {
-        figures.put(label, format(value));
+        figures.put(label, Spread.format(value));
     }
 
     /// The 99th percentile, and the number of values.
@@ -48,7 +48,7 @@ public final class Findings {
                     String.format(
                             Locale.ROOT,
                             "%s (%,d)",
-                            format(micros.getValueAtPercentile(99) / 1e3),
+                            Spread.format(micros.getValueAtPercentile(99) / 1e3),
                             micros.getTotalCount()));
         }
     }
@@ -85,28 +85,10 @@ public final class Findings {
 
     /// A table with a column for each of the findings, and their problems.
     static String table(List<Findings> columns) {
-        List<List<String>> rows =
-                columns.stream()
-                        .flatMap(each -> each.figures.keySet().stream())
-                        .distinct()
-                        .map(label ->
-                                Stream.concat(
-                                                Stream.of("  " + label),
-                                                columns.stream()
-                                                        .map(each ->
-                                                                each.figures.getOrDefault(
-                                                                        label, "-")))
-                                        .toList())
-                        .toList();
-        return (rows.isEmpty() ? "" : TextTable.layOut(rows))
+        return TextTable.ofColumns(columns.stream().map(Findings::figures).toList()).indent(2)
                 + columns.stream()
                         .flatMap(each -> each.problems.stream())
                         .map("  ! %s%n"::formatted)
                         .collect(Collectors.joining());
-    }
-
-    private static String format(double value) {
-        return String.format(
-                Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f", value);
     }
 }

@@ -85,7 +85,7 @@ public record ScalePlan(
     public ScalePlan {
         require(steps >= 1 && steps <= shape.nodes(), "--steps must be from 1 to --nodes");
         require(!ramp.isNegative(), "--ramp must not be negative");
-        require(measured.isPositive(), "--seconds must be positive");
+        require(measured.isPositive(), "--duration must be positive");
     }
 
     /// @param step from 1

@@ -75,7 +75,7 @@ public final class ScaleRun {
                         .path("items")
                         .isEmpty()) {
                     throw new IOException(
-                            "the server of --against must have no nodes and no pods,"
+                            "the server of --kubeconfig must have no nodes and no pods,"
                                     + " because the run fills it and deletes nothing, but "
                                     + path
                                     + " is not empty");

@@ -12,19 +12,11 @@ import io.leme.bench.load.Phases;
 import io.leme.bench.load.watch.WatchedUpdates;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
-/// Runs `leme bench train`: the load under which the launcher records the AOT cache of the member
-/// at the first endpoint. That member follows for one half of the requests and leads for the other.
-/// Their number is fixed, so that a busy machine records as much as an idle one.
-@Command(
-        name = "train",
-        hidden = true,
-        description = "Loads a cluster as Kubernetes does, and moves its leader.",
-        mixinStandardHelpOptions = true)
-final class TrainCommand implements Callable<Integer> {
+/// The load under which the launcher records the AOT cache of the member at the first endpoint.
+/// That member is a follower for half of the requests and the leader for the other half. Their
+/// number is fixed, so that a busy machine records as much as an idle one.
+record StoreTraining(LoadCommands options) {
     /// The updates of one role. Most are lone, because much code runs once for each log entry.
     private static final List<Updates> UPDATES =
             List.of(
@@ -43,12 +35,9 @@ final class TrainCommand implements Callable<Integer> {
     private static final int KEYS_PER_LIST = 10;
     private static final int READS_IN_FLIGHT = 8;
 
-    @Mixin private LoadOptions options = new LoadOptions();
-
     private record Updates(Pace pace, int valueBytes, int count) {}
 
-    @Override
-    public Integer call() throws InterruptedException {
+    int run() throws InterruptedException {
         try (Connections connections = options.connect();
                 ClusterLeader leadership = ClusterLeader.of(options.target())) {
             for (int leader : List.of(0, 1)) {

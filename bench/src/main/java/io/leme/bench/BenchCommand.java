@@ -1,0 +1,63 @@
+package io.leme.bench;
+
+import io.leme.bench.cluster.ProcFiles;
+import io.leme.bench.load.Phases;
+import io.leme.common.cli.CommandLine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Base of the commands: reads the flags that they share, and writes their results.
+interface BenchCommand {
+    CommandLine line();
+
+    default List<String> javaOptions() {
+        return Stream.of(line().text("--java-opts").split(" "))
+                .filter(word -> !word.isBlank())
+                .toList();
+    }
+
+    default Path tempDirectory() {
+        return line().path("--temp-dir").orElse(Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    default Path outputDirectory() {
+        return Path.of(line().text("--output-dir"));
+    }
+
+    default Phases phases() {
+        return new Phases(line().seconds("--warm-up"), line().seconds("--duration"));
+    }
+
+    default double seconds(String flag) {
+        return line().seconds(flag).toNanos() / 1e9;
+    }
+
+    /// Writes a file of the output directory.
+    default void write(String file, CharSequence text) {
+        try {
+            Files.writeString(Files.createDirectories(outputDirectory()).resolve(file), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write the results: " + e.getMessage(), e);
+        }
+    }
+
+    /// Describes the machine and the JVM in one line, for the heading of the results.
+    default String machine() {
+        return "%d processors (%s), %s %s %s, Java %s, %s"
+                .formatted(
+                        Runtime.getRuntime().availableProcessors(),
+                        ProcFiles.field(ProcFiles.read("cpuinfo"), "model name")
+                                .orElse("model unknown"),
+                        System.getProperty("os.name"),
+                        System.getProperty("os.version"),
+                        System.getProperty("os.arch"),
+                        Runtime.version(),
+                        LocalDate.now(ZoneId.systemDefault()));
+    }
+}

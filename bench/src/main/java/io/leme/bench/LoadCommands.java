@@ -1,0 +1,87 @@
+package io.leme.bench;
+
+import io.leme.bench.load.Connections;
+import io.leme.bench.load.KeyGenerator;
+import io.leme.bench.load.Load;
+import io.leme.bench.load.LoadDriver;
+import io.leme.bench.load.Loads;
+import io.leme.bench.load.Measurement;
+import io.leme.bench.load.Pace;
+import io.leme.bench.load.Target;
+import io.leme.bench.load.watch.WatchLoad;
+import io.leme.common.cli.CommandLine;
+import java.net.URI;
+import java.util.Locale;
+
+/// The commands that send load to a running store.
+record LoadCommands(CommandLine line) implements BenchCommand {
+    int put() throws InterruptedException {
+        try (Connections connections = connect()) {
+            return measure("puts", Loads.put(connections, keyGenerator()));
+        }
+    }
+
+    int range() throws InterruptedException {
+        int keys = line.number("--range-keys");
+        boolean serializable = line.isOn("--serializable");
+        try (Connections connections = connect()) {
+            return measure("ranges", Loads.range(connections, keyGenerator(), keys, serializable));
+        }
+    }
+
+    int watch() throws InterruptedException {
+        try (Connections connections = connect()) {
+            var load = new WatchLoad(connections, keyGenerator(), line.number("--watchers"));
+            return print("events", load.run(pace(), phases(), () -> {}, () -> {}));
+        }
+    }
+
+    Target target() {
+        return new Target(
+                line.list("--endpoints", URI::create),
+                line.path("--cacert")
+                        .map(ca -> new Target.Tls(ca, line.path("--cert"), line.path("--key"))));
+    }
+
+    Connections connect() {
+        return Connections.open(target(), line.number("--connections"));
+    }
+
+    KeyGenerator keyGenerator() {
+        return new KeyGenerator(
+                line.text("--prefix"), line.number("--keys"), line.number("--value-bytes"));
+    }
+
+    Pace pace() {
+        double rate = line.decimal("--rate");
+        int inFlight = line.number("--in-flight");
+        return rate > 0 ? new Pace.OpenLoop(rate, inFlight) : new Pace.ClosedLoop(inFlight);
+    }
+
+    private int measure(String operations, Load load) throws InterruptedException {
+        return print(operations, new LoadDriver(load, pace(), phases()).run());
+    }
+
+    /// @return the exit status: 1 if requests have failed
+    private static int print(String operations, Measurement measurement) {
+        System.out.printf(
+                Locale.ROOT,
+                "%,.0f %s/s over %.0f s%n",
+                measurement.perSecond(),
+                operations,
+                measurement.seconds());
+        System.out.printf(
+                Locale.ROOT,
+                "latency ms: p50 %.3f, p90 %.3f, p99 %.3f, p99.9 %.3f, max %.3f%n",
+                measurement.latencyMillis(50),
+                measurement.latencyMillis(90),
+                measurement.latencyMillis(99),
+                measurement.latencyMillis(99.9),
+                measurement.latencyMillis(100));
+        long failures = measurement.failures();
+        measurement
+                .firstFailure()
+                .ifPresent(first -> System.out.printf("%d failed, first: %s%n", failures, first));
+        return failures == 0 ? 0 : 1;
+    }
+}

@@ -1,0 +1,79 @@
+package io.leme.bench;
+
+import io.leme.bench.archive.ArchiveLagRun;
+import io.leme.bench.cluster.DataDirectory;
+import io.leme.bench.cluster.ProcFiles;
+import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.cost.CostRun;
+import io.leme.bench.load.Pace;
+import io.leme.bench.report.Spread;
+import io.leme.bench.report.TextTable;
+import io.leme.common.cli.CommandLine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/// The commands that start a store of three members and measure one aspect of it.
+record StoreBenchmarks(CommandLine line) implements BenchCommand {
+    private static final int MEMBERS = 3;
+    private static final int MAX_IN_FLIGHT = 1000;
+    private static final int MAX_VALUE_BYTES = 1_500_000;
+
+    /// Reports counts, because they are reproducible on a noisy machine, where times are not.
+    int cost() throws IOException, InterruptedException, GeneralSecurityException {
+        int puts = line.number("--puts");
+        List<Integer> sizes = line.list("--value-sizes", Integer::valueOf);
+        if (puts < 1 || sizes.stream().anyMatch(bytes -> bytes < 1 || bytes > MAX_VALUE_BYTES)) {
+            throw new IllegalArgumentException(
+                    "at least one put is required, with 1 to " + MAX_VALUE_BYTES + " bytes");
+        }
+        if (ProcFiles.read("vmstat").isEmpty()) {
+            throw new IOException("this benchmark requires the /proc file system of Linux");
+        }
+        Path root = DataDirectory.create(tempDirectory()).toAbsolutePath();
+        try {
+            var columns = CostRun.measure(sizes, puts, javaOptions(), root, System.err::println);
+            System.out.println(machine());
+            System.out.print(
+                    TextTable.ofColumns(columns.stream().map(StoreBenchmarks::cells).toList()));
+            return 0;
+        } finally {
+            DataDirectory.delete(root);
+        }
+    }
+
+    private static Map<String, String> cells(CostRun.Column column) {
+        Map<String, String> cells = new LinkedHashMap<>(Map.of("for each put", column.heading()));
+        column.figures().forEach((label, value) -> cells.put(label, Spread.format(value)));
+        return cells;
+    }
+
+    int archive() throws IOException, InterruptedException {
+        var pace = new Pace.OpenLoop(line.number("--rate"), MAX_IN_FLIGHT);
+        var run = new ArchiveLagRun(MEMBERS, pace, line.number("--value-bytes"), phases());
+        Path root = DataDirectory.create(tempDirectory()).toAbsolutePath();
+        try {
+            String url = line.optional("--archive-url").orElse(root + "/archive");
+            var result = run.measure(ServerProgram.leme(List.of()), url, root, System.err::println);
+            System.out.printf(
+                    Locale.ROOT,
+                    "%s%n%,.0f puts/s of %,d bytes, %,d failed%s%n"
+                            + "lag: p50 %,.0f ms, p99 %,.0f ms, longest %,.0f ms%n",
+                    machine(),
+                    result.puts().perSecond(),
+                    run.valueBytes(),
+                    result.puts().failures(),
+                    result.puts().firstFailure().map(text -> ": " + text).orElse(""),
+                    result.lagMillis(50),
+                    result.lagMillis(99),
+                    result.lagMillis(100));
+            return result.puts().failures() == 0 ? 0 : 1;
+        } finally {
+            DataDirectory.delete(root);
+        }
+    }
+}

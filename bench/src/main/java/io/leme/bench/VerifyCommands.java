@@ -1,0 +1,122 @@
+package io.leme.bench;
+
+import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.StoreRound;
+import io.leme.bench.verify.cluster.StoreUnderTest;
+import io.leme.bench.verify.fault.FaultKind;
+import io.leme.bench.verify.gateway.GatewayFaultKind;
+import io.leme.bench.verify.gateway.GatewayRound;
+import io.leme.bench.verify.report.CampaignReport;
+import io.leme.common.cli.CommandLine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/// Runs `leme bench verify` and `leme bench verify gateway`.
+record VerifyCommands(CommandLine line) implements BenchCommand {
+    private static final Set<Integer> CLUSTER_SIZES = Set.of(1, 3, 5, 7);
+    private static final Set<FaultKind> MEMBER_FAULTS =
+            EnumSet.of(
+                    FaultKind.KILL,
+                    FaultKind.PAUSE,
+                    FaultKind.ISOLATION,
+                    FaultKind.ONE_SIDED_CUT,
+                    FaultKind.LEADER_MOVE);
+
+    int store() throws IOException, InterruptedException {
+        List<Integer> sizes = line.list("--members", Integer::valueOf);
+        if (sizes.isEmpty() || !CLUSTER_SIZES.containsAll(sizes)) {
+            throw new IllegalArgumentException("--members must be 1, 3, 5 or 7");
+        }
+        StoreUnderTest store = storeUnderTest();
+        return run(
+                new StoreRound(
+                        store,
+                        sizes,
+                        possibleKinds(store),
+                        line.number("--rate"),
+                        line.seconds("--bound"),
+                        line.isOn("--every-kind")),
+                store.program().title());
+    }
+
+    int gateway() throws IOException, InterruptedException {
+        List<GatewayFaultKind> kinds = line.choices("--faults", GatewayFaultKind.class);
+        boolean memberFaults = line.isOn("--member-faults") && !line.isOn("--no-member-faults");
+        return run(
+                new GatewayRound(
+                        javaOptions(),
+                        memberFaults ? MEMBER_FAULTS : Set.of(),
+                        kinds.isEmpty() ? EnumSet.allOf(GatewayFaultKind.class) : Set.copyOf(kinds),
+                        line.number("--rate"),
+                        line.seconds("--bound")),
+                "Leme's gateway and store");
+    }
+
+    private StoreUnderTest storeUnderTest() {
+        if (line.isGiven("--etcd") && line.isGiven("--earlier")) {
+            throw new IllegalArgumentException("--earlier and --etcd exclude each other");
+        }
+        if (line.isGiven("--etcd")) {
+            return StoreUnderTest.etcd(Path.of(line.text("--etcd")), line.all("--flag"));
+        }
+        StoreUnderTest leme = StoreUnderTest.leme(javaOptions(), line.all("--flag"));
+        return line.path("--earlier")
+                .map(earlier -> leme.beside(ServerProgram.lemeOf(earlier, javaOptions())))
+                .orElse(leme);
+    }
+
+    /// A kind that was asked for has to be possible. Others are left out with a note.
+    private Set<FaultKind> possibleKinds(StoreUnderTest store) throws IOException {
+        List<FaultKind> kinds = line.choices("--faults", FaultKind.class);
+        Set<FaultKind> possible = EnumSet.noneOf(FaultKind.class);
+        for (FaultKind kind : kinds.isEmpty() ? List.of(FaultKind.values()) : kinds) {
+            Optional<String> missing = kind.missingPrerequisite(store, tempDirectory());
+            if (missing.isEmpty()) {
+                possible.add(kind);
+            } else if (kinds.isEmpty()) {
+                System.err.println("Left out: " + kind + ", which needs " + missing.get());
+            } else {
+                throw new IllegalArgumentException(kind + " needs " + missing.get());
+            }
+        }
+        return possible;
+    }
+
+    /// @param subject what is tested, for the report
+    private int run(FaultCampaign.Round round, String subject)
+            throws IOException, InterruptedException {
+        if (line.number("--rate") < 1
+                || Stream.of("--duration", "--round", "--bound")
+                        .anyMatch(flag -> seconds(flag) < 1)) {
+            throw new IllegalArgumentException(
+                    "--rate, --duration, --round and --bound must be at least 1");
+        }
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw new IllegalStateException("fault injection requires Linux");
+        }
+        long seed =
+                line.isGiven("--seed")
+                        ? line.longNumber("--seed")
+                        : new SplittableRandom().nextInt(1_000_000_000);
+        var plan =
+                new FaultCampaign.CampaignPlan(
+                        seed,
+                        line.seconds("--duration"),
+                        line.seconds("--round"),
+                        tempDirectory(),
+                        outputDirectory());
+        CampaignReport report =
+                new FaultCampaign(round, plan, System.err::println).run(subject + "; " + machine());
+        System.out.println(report.faultSummary());
+        System.out.println(report.verdict());
+        System.out.println("Report: " + outputDirectory().resolve("verify.html"));
+        return report.passed() ? 0 : 1;
+    }
+}

@@ -1,0 +1,35 @@
+package io.leme.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.bench.verify.fault.FaultKind;
+import io.leme.bench.verify.gateway.GatewayFaultKind;
+import io.leme.common.cli.BenchCommands;
+import io.leme.common.cli.CommandLine;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class BenchMainTest {
+    @Test
+    void allocationsAreMeasuredUnlessAnotherProfilerIsNamed() {
+        assertThat(BenchMain.withAllocationRates(List.of("Range")))
+                .containsExactly("Range", "-prof", "gc");
+        assertThat(BenchMain.withAllocationRates(List.of("-prof", "stack")))
+                .containsExactly("-prof", "stack");
+    }
+
+    @Test
+    void theHelpOfVerifyListsEveryFault() {
+        assertThat(faultsHelp("verify")).contains(names(FaultKind.values()));
+        assertThat(faultsHelp("verify", "gateway")).contains(names(GatewayFaultKind.values()));
+    }
+
+    private static String faultsHelp(String... words) {
+        return CommandLine.parse(BenchCommands.BENCH, List.of(words)).flag("--faults").help();
+    }
+
+    private static List<String> names(Object[] kinds) {
+        return Stream.of(kinds).map(Object::toString).toList();
+    }
+}
