@@ -32,7 +32,6 @@
   <!-- Clients of the HTTP API, which share only pure code with the server. -->
   <subpackage name="terminal">
     <allow pkg="com.fasterxml.jackson"/>
-    <allow pkg="picocli"/>
     <allow pkg="io.leme.gateway.history.diff"/>
     <!-- `leme top` may ask the store itself. -->
     <allow pkg="io.leme.client"/>

@@ -22,7 +22,6 @@
   <allow pkg="io.grpc" local-only="true"/>
   <allow pkg="io.netty" local-only="true"/>
   <allow pkg="io.micrometer" local-only="true"/>
-  <allow pkg="picocli" local-only="true"/>
   <allow pkg="ch.qos.logback" local-only="true"/>
   <allow pkg="sun.misc" local-only="true"/>
 
@@ -53,7 +52,6 @@
   </subpackage>
 
   <subpackage name="config">
-    <allow pkg="picocli"/>
     <allow pkg="org.yaml.snakeyaml"/>
     <allow pkg="io.leme.store.tls"/>
     <allow class="io.leme.store.storage.StorageException"/>
@@ -278,7 +276,6 @@
     <!-- Watches the memory of the process, and the log for its errors. -->
     <allow pkg="com.sun.management"/>
     <allow pkg="ch.qos.logback"/>
-    <allow pkg="picocli"/>
     <allow pkg="io.leme.store"/>
   </subpackage>
 

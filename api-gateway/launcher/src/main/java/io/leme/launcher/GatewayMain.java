@@ -2,6 +2,7 @@ package io.leme.launcher;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import io.leme.common.cli.CommandLine;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
@@ -19,25 +20,12 @@ public final class GatewayMain {
     public static void main(String[] arguments) {
         LocalZone.install();
         StopSignals.exitWithZero();
-        exitOnFailure(GatewayMain::run, List.of(arguments));
+        CommandRunner.runOrExit(
+                GatewayMain::start, GatewaySettings.commandLine(List.of(arguments)));
     }
 
-    /// Reports a failure on the standard error of this moment.
-    private static void exitOnFailure(CommandRunner.Command command, List<String> arguments) {
-        int code = new CommandRunner("leme gateway", System.err).run(command, arguments);
-        if (code != CommandRunner.DONE) {
-            System.exit(code);
-        }
-    }
-
-    private static void run(List<String> arguments) {
-        switch (GatewaySettings.parse(arguments)) {
-            case GatewaySettings.Request.Print(String text) -> System.out.print(text);
-            case GatewaySettings.Request.Start(GatewaySettings settings) -> start(settings);
-        }
-    }
-
-    private static void start(GatewaySettings settings) {
+    private static void start(CommandLine line) {
+        GatewaySettings settings = GatewaySettings.of(line);
         var logs = (LoggerContext) LoggerFactory.getILoggerFactory();
         Logger log = logs.getLogger(GatewayMain.class);
         if (settings.debug()) {
@@ -55,6 +43,7 @@ public final class GatewayMain {
                         : new StandaloneGateway(System.out, System.err);
         settings.notices().forEach(log::warn);
         MemoryWatchdog.start();
-        exitOnFailure(_ -> gateway.start(settings), List.of());
+        // A new runner, so that a failure is reported in the format of the log.
+        CommandRunner.runOrExit(_ -> gateway.start(settings), line);
     }
 }

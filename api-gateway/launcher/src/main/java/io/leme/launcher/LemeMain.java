@@ -1,5 +1,8 @@
 package io.leme.launcher;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.GatewayCommands;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
@@ -18,24 +21,12 @@ public final class LemeMain {
         StopSignals.exitWithZero();
         System.setProperty(StoreBudget.SHARED_HEAP, "true");
         MemoryWatchdog.start();
-        List<String> words = List.of(arguments);
-        String command = words.isEmpty() ? "" : words.getFirst();
-        List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());
-        int code =
-                switch (command) {
-                    case "up" ->
-                            new CommandRunner("leme up", System.err)
-                                    .run(new UpCommand(System.out, System.err), rest);
-                    case "env" ->
-                            new CommandRunner("leme env", System.err)
-                                    .run(new EnvCommand(System.out), rest);
-                    default -> {
-                        System.err.println("leme: the commands are up and env");
-                        yield CommandRunner.USAGE_ERROR;
-                    }
-                };
-        if (code != CommandRunner.DONE) {
-            System.exit(code);
-        }
+        var commands = new CommandSpec("", "", "", GatewayCommands.UP, GatewayCommands.ENV);
+        CommandLine line = CommandLine.parse(commands, List.of(arguments));
+        CommandRunner.runOrExit(
+                line.command().name().equals("up")
+                        ? new UpCommand(System.out, System.err)
+                        : new EnvCommand(System.out),
+                line);
     }
 }

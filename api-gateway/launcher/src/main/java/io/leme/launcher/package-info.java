@@ -1,6 +1,5 @@
-/// The entry points of the launcher: `leme up`, `leme env` and `leme gateway`.
-///
-/// The commands are in `cli`; the gateway itself is assembled by the module `server`.
+/// The entry points of `leme up`, `leme env`, `leme gateway` and the client commands, which are
+/// implemented in `cli` and `terminal`.
 @NullMarked
 package io.leme.launcher;
 

@@ -1,5 +1,6 @@
 package io.leme.store;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.ShutdownTimeout;
@@ -9,8 +10,6 @@ import io.leme.common.process.SystemdNotifier;
 import io.leme.common.time.LocalZone;
 import io.leme.store.cli.BackgroundThreads;
 import io.leme.store.cli.LogSetup;
-import io.leme.store.cli.MemoryDirectory;
-import io.leme.store.cli.ProcessOptions;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.Release;
 import io.leme.store.config.StoreSettings;
@@ -37,7 +36,7 @@ public final class StoreMain {
         StopSignals.exitWithZero();
         LogSetup.redirectLibraries();
         Closer resources = new Closer();
-        int status = run(ProcessOptions.parse(List.of(arguments)), resources);
+        int status = run(List.of(arguments), resources);
         if (status != 0) {
             resources.close();
             System.exit(status);
@@ -45,15 +44,18 @@ public final class StoreMain {
     }
 
     /// @param resources what is closed when the process ends
-    private static int run(ProcessOptions options, Closer resources) {
+    private static int run(List<String> arguments, Closer resources) {
         try {
-            List<String> flags = new ArrayList<>(options.flags());
-            if (options.inMemory()) {
+            CommandLine line = StoreSettings.commandLine(arguments);
+            if (line.isOn("--in-memory")) {
                 MemoryDirectory directory =
                         resources.add("data directory", MemoryDirectory.create());
+                List<String> flags = new ArrayList<>(arguments);
                 flags.addAll(List.of("--data-dir=" + directory.data(), "--unsafe-no-fsync"));
+                line = StoreSettings.commandLine(flags);
             }
-            return switch (StoreSettings.parse(flags, System.getenv())) {
+            boolean exitsWithInput = line.isOn("--exit-on-stdin-close");
+            return switch (StoreSettings.parse(line, System.getenv())) {
                 case Request.Print print -> {
                     System.out.print(print.text());
                     resources.close();
@@ -61,7 +63,7 @@ public final class StoreMain {
                 }
                 case Request.Start start -> {
                     start(start.settings(), resources);
-                    if (options.exitsWithInput()) {
+                    if (exitsWithInput) {
                         StandardInput.exitAtItsEnd();
                     }
                     yield 0;

@@ -8,9 +8,9 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/// The bearer token by which a server for tests knows its administrator.
+/// The bearer token that authenticates the administrator of an in-memory server.
 ///
-/// Other servers know him by a certificate. All client libraries support only those with RSA keys,
+/// Other servers use a client certificate. All client libraries support only those with RSA keys,
 /// and to generate one takes a third of the start.
 record AdminToken(String value) {
     private static final int BYTES = 16;

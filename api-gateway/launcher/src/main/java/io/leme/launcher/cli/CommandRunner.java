@@ -1,65 +1,51 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.gateway.server.StartupException;
-import io.leme.launcher.flag.CommandLineException;
 import io.leme.machinery.pki.PkiException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.util.List;
+import java.util.Optional;
 
-/// Runs a command and reports a failure to the operator in one message, without a stack trace.
-public final class CommandRunner {
-    public static final int DONE = 0;
-    static final int FAILED = 1;
-    public static final int USAGE_ERROR = 2;
-
+/// Runs a command or prints its help. Reports a failure in one message, without a stack trace.
+public record CommandRunner(PrintStream out, PrintStream errors) {
     /// A command of the launcher.
     @FunctionalInterface
     public interface Command {
-        /// @throws LaunchException to end with its message
-        public void run(List<String> arguments) throws IOException, InterruptedException;
+        /// @throws StartupException to end with its message
+        void run(CommandLine line) throws IOException, InterruptedException;
     }
 
-    private final String name;
-    private final PrintStream errors;
-
-    /// @param name as typed, such as `leme up`
-    public CommandRunner(String name, PrintStream errors) {
-        this.name = name;
-        this.errors = errors;
+    /// Ends the process if the command fails. After a successful start, a server's threads run on.
+    public static void runOrExit(Command command, CommandLine line) {
+        int code = new CommandRunner(System.out, System.err).run(command, line);
+        if (code != 0) {
+            System.exit(code);
+        }
     }
 
     /// @return the exit code
-    public int run(Command command, List<String> arguments) {
+    public int run(Command command, CommandLine line) {
         try {
-            command.run(arguments);
-            return DONE;
-        } catch (CommandLineException e) {
-            printProblems(e.problems());
-            errors.println("Try: " + name + " --help");
-            return USAGE_ERROR;
-        } catch (StartupException | PkiException e) {
-            printProblems(List.of(String.valueOf(e.getMessage())));
-            return FAILED;
+            Optional<String> help = line.help("leme");
+            if (help.isPresent()) {
+                out.print(help.get());
+            } else {
+                command.run(line);
+            }
+            return 0;
+        } catch (UsageException e) {
+            errors.println(e.report(line.name("leme")));
+            return UsageException.EXIT_CODE;
+        } catch (StartupException | PkiException | IOException e) {
+            errors.println(line.name("leme") + ": " + e.getMessage());
         } catch (UncheckedIOException e) {
-            printProblems(List.of(e.getMessage() + ": " + e.getCause()));
-            return FAILED;
-        } catch (IOException e) {
-            printProblems(List.of(String.valueOf(e.getMessage())));
-            return FAILED;
+            errors.println(line.name("leme") + ": " + e.getMessage() + ": " + e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return FAILED;
         }
-    }
-
-    private void printProblems(List<String> problems) {
-        if (problems.size() == 1) {
-            errors.println(name + ": " + problems.getFirst());
-            return;
-        }
-        errors.println(name + ": " + problems.size() + " problems:");
-        problems.forEach(problem -> errors.println("  - " + problem));
+        return 1;
     }
 }

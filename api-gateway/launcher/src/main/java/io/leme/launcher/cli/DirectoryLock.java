@@ -22,7 +22,7 @@ final class DirectoryLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /// @throws LaunchException if another process holds the directory
+    /// @throws StartupException if another process holds the directory
     static DirectoryLock acquire(Path file) throws IOException {
         FileChannel channel =
                 FileChannel.open(

@@ -1,31 +1,18 @@
 package io.leme.launcher.cli;
 
-import io.leme.launcher.flag.EnvSettings;
+import io.leme.common.cli.CommandLine;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
 
 /// `leme env`: prints shell settings that make `kubectl`, `etcdctl` and `curl` reach a running
 /// `leme up`.
-public final class EnvCommand implements CommandRunner.Command {
-    private final PrintStream out;
-
-    public EnvCommand(PrintStream out) {
-        this.out = out;
-    }
-
+public record EnvCommand(PrintStream out) implements CommandRunner.Command {
     @Override
-    public void run(List<String> arguments) throws IOException {
-        switch (EnvSettings.parse(arguments)) {
-            case EnvSettings.Request.Print(String text) -> out.print(text);
-            case EnvSettings.Request.Start(EnvSettings settings) -> print(settings.data());
-        }
-    }
-
-    private void print(UpDataDirectory data) throws IOException {
+    public void run(CommandLine line) throws IOException {
+        UpDataDirectory data = UpDataDirectory.of(line.check());
         UpEndpoints endpoints = UpEndpoints.read(data);
         Path keys = data.keys();
         var admin = new IdentityFiles(keys.resolve("admin.crt"), keys.resolve("admin.key"));

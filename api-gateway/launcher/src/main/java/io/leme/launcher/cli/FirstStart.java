@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/// Takes back what the first start of `leme up` has decided for later ones, if it ends before it
-/// serves: the store, whether that is a backup, and whether secrets are encrypted. Certificates
-/// stay, because each start issues those that it needs.
+/// Rolls back the first start of `leme up` if it fails before serving: removes the store, the
+/// backup marker and the generated encryption key. Certificates are kept, because each start issues
+/// the ones it needs.
 final class FirstStart implements AutoCloseable {
     private final List<Path> created;
     private volatile BooleanSupplier served = () -> false;

@@ -8,8 +8,8 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 
-/// The generated certificate for aggregated API servers. It has an authority of its own, because
-/// who has a certificate of that can speak for any user.
+/// The generated certificate for aggregated API servers. It has its own CA, because any holder of a
+/// certificate from that CA can impersonate any user.
 record FrontProxyKeys(PkiDirectory keys) {
     private static final String NAME = "front-proxy-client";
 

@@ -126,7 +126,7 @@ public final class NamedFiles {
             throw new PkiException(
                     """
                     %s and %s have a certificate in common: without \
-                    --requestheader-allowed-names, any user could speak for any other\
+                    --requestheader-allowed-names, any user could impersonate any other\
                     """
                             .formatted(clients, proxies));
         }

@@ -1,6 +1,6 @@
 package io.leme.launcher.cli;
 
-import io.leme.launcher.flag.CommandLineException;
+import io.leme.common.cli.UsageException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,7 +18,7 @@ final class PortCheck {
 
     /// @param host to listen on
     /// @param portsByFlag in the order of the message; port 0 means any free port
-    /// @throws ConfigException naming each unavailable port and its flag
+    /// @throws UsageException naming each unavailable port and its flag
     static void require(String host, Map<String, Integer> portsByFlag) {
         List<String> problems = new ArrayList<>();
         Map<Integer, String> flagsByPort = new HashMap<>();
@@ -31,7 +31,7 @@ final class PortCheck {
                 socket.setReuseAddress(true);
                 socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
             } catch (UnknownHostException e) {
-                problems.add("--listen: " + host + " is not an address of this machine");
+                problems.add("--bind-address: " + host + " is not an address of this machine");
             } catch (IOException e) {
                 problems.add(
                         "port %s of %s is in use; stop what uses it, or choose another with %s"
@@ -39,7 +39,7 @@ final class PortCheck {
             }
         });
         if (!problems.isEmpty()) {
-            throw new CommandLineException(problems.stream().distinct().toList());
+            throw new UsageException(problems.stream().distinct().toList());
         }
     }
 }

@@ -15,14 +15,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Starts the gateway without a store. Keys and certificates that were not configured are
 /// generated, with a kubeconfig for the operator.
-public final class StandaloneGateway {
-    private final PrintStream out;
-    private final PrintStream progressTo;
-
-    public StandaloneGateway(PrintStream out, PrintStream progressTo) {
-        this.out = out;
-        this.progressTo = progressTo;
-    }
+public record StandaloneGateway(PrintStream out, PrintStream progressTo) {
 
     public void start(GatewaySettings settings) throws IOException, InterruptedException {
         SystemdNotifier systemd = SystemdNotifier.ofProcess();

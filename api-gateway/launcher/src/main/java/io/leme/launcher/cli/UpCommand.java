@@ -1,5 +1,6 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.StandardInput;
 import io.leme.common.process.SystemdNotifier;
@@ -22,8 +23,8 @@ import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.store.MemoryDirectory;
 import io.leme.store.StoreServer;
-import io.leme.store.cli.MemoryDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -61,16 +62,12 @@ public final class UpCommand implements CommandRunner.Command {
     }
 
     @Override
-    public void run(List<String> arguments) throws IOException, InterruptedException {
-        switch (UpSettings.parse(arguments)) {
-            case UpSettings.Request.Print(String text) -> out.print(text);
-            case UpSettings.Request.Start(UpSettings settings) -> {
-                settings.notices().forEach(LoggerFactory.getLogger(UpCommand.class)::warn);
-                start(settings, SystemdNotifier.ofProcess());
-                if (settings.exitsWithInput()) {
-                    StandardInput.exitAtItsEnd();
-                }
-            }
+    public void run(CommandLine line) throws IOException, InterruptedException {
+        UpSettings settings = UpSettings.of(line);
+        settings.notices().forEach(LoggerFactory.getLogger(UpCommand.class)::warn);
+        start(settings, SystemdNotifier.ofProcess());
+        if (settings.exitsWithInput()) {
+            StandardInput.exitAtItsEnd();
         }
     }
 
@@ -174,7 +171,7 @@ public final class UpCommand implements CommandRunner.Command {
 
     private static Map<String, Integer> ports(UpSettings settings) {
         Map<String, Integer> ports = new LinkedHashMap<>();
-        ports.put("--gateway-port", settings.gatewayPort());
+        ports.put("--secure-port", settings.gatewayPort());
         ports.put("--client-port", settings.clientPort());
         ports.put("--peer-port", settings.peerPort());
         return ports;

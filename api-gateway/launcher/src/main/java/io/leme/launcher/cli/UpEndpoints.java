@@ -18,7 +18,7 @@ record UpEndpoints(String store, String gateway) {
         AtomicFiles.writePublic(data.endpoints(), "store=" + store + "\ngateway=" + gateway + "\n");
     }
 
-    /// @throws LaunchException if `leme up` has never run in this directory
+    /// @throws StartupException if `leme up` has never run in this directory
     static UpEndpoints read(UpDataDirectory data) throws IOException {
         var properties = new Properties();
         try {

@@ -1,5 +1,9 @@
 package io.leme.launcher.cli;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.server.GatewayServer;
@@ -7,8 +11,9 @@ import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.store.MemoryDirectory;
 import io.leme.store.StoreServer;
-import io.leme.store.cli.MemoryDirectory;
+import io.leme.store.telemetry.ProcessorLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -16,10 +21,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
 
-/// Has the code of requests compiled while the machine is idle, before clients need it.
+/// Warms up the JIT compiler while the machine is idle, before clients send requests.
 ///
 /// The JVM compiles only code that runs. So requests go to a second gateway in this process, which
 /// has a store, keys and loopback ports of its own, and none of the real one's settings. They reach
@@ -114,11 +121,11 @@ final class WarmUp implements AutoCloseable {
         List<String> flags =
                 List.of(
                         "--data-dir=" + directory,
-                        "--gateway-port=0",
+                        "--secure-port=0",
                         "--client-port=0",
                         "--peer-port=0",
                         "--console=false");
-        return ((UpSettings.Request.Start) UpSettings.parse(flags)).settings();
+        return UpSettings.of(UpSettings.commandLine(flags));
     }
 
     @Override
@@ -128,6 +135,78 @@ final class WarmUp implements AutoCloseable {
             var _ = thread.join(CLOSE_TIMEOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Lets the [WarmUp] go on while the processors are idle and the heap has room.
+    private static final class IdleMachine implements WarmUp.Gate {
+        /// A server that runs for one short test is not warmed up.
+        private static final Duration FIRST_DELAY = Duration.ofSeconds(20);
+
+        private static final Duration PERIOD = Duration.ofSeconds(1);
+        private static final double MAX_LOAD = 0.25;
+
+        /// The warm-up is given up on a machine that stays busy for this many periods.
+        private static final int MAX_PERIODS = 120;
+
+        private int periods;
+
+        @Override
+        public boolean await() throws InterruptedException {
+            if (periods == 0) {
+                Thread.sleep(FIRST_DELAY);
+            }
+
+            Runtime heap = Runtime.getRuntime();
+            // A reading covers the time up to the call before it, so these two are about the past.
+            var _ = ProcessorLoad.SYSTEM.getAsDouble();
+            Thread.sleep(PERIOD);
+            var _ = ProcessorLoad.SYSTEM.getAsDouble();
+            while (periods++ < MAX_PERIODS) {
+
+                Thread.sleep(PERIOD);
+                if (ProcessorLoad.SYSTEM.isBelow(MAX_LOAD)) {
+                    return heap.totalMemory() - heap.freeMemory() < heap.maxMemory() / 3;
+                }
+            }
+            return false;
+        }
+    }
+
+    /// Drops what a thread, and the threads that it starts, log below the level of warnings.
+    private static final class QuietThreads extends TurboFilter implements AutoCloseable {
+        private static final InheritableThreadLocal<@Nullable QuietThreads> CURRENT =
+                new InheritableThreadLocal<>();
+
+        private final LoggerContext logs = (LoggerContext) LoggerFactory.getILoggerFactory();
+
+        private QuietThreads() {}
+
+        /// Holds until the calling thread closes the result.
+        static QuietThreads fromHere() {
+            var filter = new QuietThreads();
+            CURRENT.set(filter);
+            filter.logs.addTurboFilter(filter);
+            return filter;
+        }
+
+        @Override
+        public FilterReply decide(
+                Marker marker,
+                ch.qos.logback.classic.Logger logger,
+                Level level,
+                String format,
+                Object[] values,
+                Throwable cause) {
+            return !level.isGreaterOrEqual(Level.WARN) && equals(CURRENT.get())
+                    ? FilterReply.DENY
+                    : FilterReply.NEUTRAL;
+        }
+
+        @Override
+        public void close() {
+            logs.getTurboFilterList().remove(this);
+            CURRENT.remove();
         }
     }
 }

@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-/// Takes pods through their lives, with the verbs and encodings of Kubernetes' own clients.
+/// Creates, updates and deletes pods, with the verbs and encodings of Kubernetes' own clients.
 final class WarmUpRequests {
     private static final String JSON = "application/json";
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";

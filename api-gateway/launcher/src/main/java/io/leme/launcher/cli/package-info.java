@@ -4,8 +4,6 @@
 /// gateway alone. Both create missing keys and certificates, hold a lock on their data directory,
 /// and close in reverse order what they started. An error is printed in one message, without a
 /// stack trace.
-///
-/// Called by the main classes in [io.leme.gateway].
 @NullMarked
 package io.leme.launcher.cli;
 

@@ -1,5 +1,6 @@
 package io.leme.launcher.flag;
 
+import io.leme.common.cli.UsageException;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,14 +25,12 @@ public record CertificateDirectory(Path root) {
 
     /// Links a generated certificate and its key, unless that has been done.
     ///
-    /// @throws CommandLineException if that would replace a file
+    /// @throws UsageException if that would replace a file
     public void link(IdentityFiles generated) {
         for (Path file : List.of(certificate(), key())) {
             if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new CommandLineException(
-                        List.of(
-                                "--cert-dir: %s is not part of a pair that can be read"
-                                        .formatted(file)));
+                throw new UsageException(
+                        "--cert-dir: %s is not part of a pair that can be read".formatted(file));
             }
         }
         try {

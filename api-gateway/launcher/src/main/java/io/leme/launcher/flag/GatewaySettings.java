@@ -1,5 +1,7 @@
 package io.leme.launcher.flag;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.GatewayCommands;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
@@ -9,11 +11,8 @@ import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
-import io.leme.launcher.flag.option.FlagChecks;
-import io.leme.launcher.flag.option.OptionValues;
 import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -63,34 +62,17 @@ public record GatewaySettings(
         notices = List.copyOf(notices);
     }
 
-    /// The request of a command line.
-    public sealed interface Request {
-        /// Start with these settings.
-        record Start(GatewaySettings settings) implements Request {}
-
-        /// Print this text and exit.
-        record Print(String text) implements Request {}
+    public static CommandLine commandLine(List<String> arguments) {
+        var unsupported = new UnsupportedOptions();
+        CommandLine line = CommandLine.parse(GatewayCommands.GATEWAY, arguments, unsupported::find);
+        unsupported.check(line);
+        return line;
     }
 
-    /// Parses a command line.
-    ///
-    /// @throws ConfigException with all problems
-    public static Request parse(List<String> arguments) {
-        List<String> problems = new ArrayList<>();
-        var others = new UnsupportedOptions();
-        OptionValues values =
-                OptionValues.parse(GatewayOptions.ALL, others::find, arguments, problems);
-        if (values.isHelp()) {
-            return new Request.Print(GatewayOptions.help());
-        }
-
-        List<String> notices = new ArrayList<>();
-        others.check(values, problems, notices);
-        GatewaySettings settings =
-                GatewayOptions.settings(values, new FlagChecks(problems), notices);
-        if (!problems.isEmpty()) {
-            throw new CommandLineException(problems);
-        }
-        return new Request.Start(settings);
+    /// @throws io.leme.common.cli.UsageException with all problems
+    public static GatewaySettings of(CommandLine line) {
+        GatewaySettings settings = GatewayOptions.settings(line);
+        line.check();
+        return settings;
     }
 }

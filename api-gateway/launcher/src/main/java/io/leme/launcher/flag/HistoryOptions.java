@@ -1,10 +1,8 @@
 package io.leme.launcher.flag;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.common.syntax.GoDuration;
 import io.leme.gateway.config.HistoryRetention;
-import io.leme.launcher.flag.option.FlagChecks;
-import io.leme.launcher.flag.option.Option;
-import io.leme.launcher.flag.option.OptionValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,24 +12,12 @@ import java.util.regex.Pattern;
 /// The option `--history-retention`.
 final class HistoryOptions {
     private static final String NAME = "--history-retention";
-    private static final String VALUE = "TIME,SIZE";
-    private static final String HELP =
-            "How much history of objects is kept and served: a time such as 24h or 7d,"
-                    + " a size such as 1GiB, or both; 0 is none";
+
     private static final String ON_DISK = "24h,1GiB";
     private static final String IN_MEMORY = "1h,64MiB";
 
     /// Without a time, because all of a backup may be older.
     private static final String OF_BACKUP = "1GiB";
-
-    static final Option OF_GATEWAY = new Option(NAME, VALUE, "0", HELP + ".");
-    static final Option OF_UP =
-            new Option(
-                    NAME,
-                    VALUE,
-                    HELP
-                            + " (default: %s; with --in-memory %s; for a backup %s)."
-                                    .formatted(ON_DISK, IN_MEMORY, OF_BACKUP));
 
     private static final Pattern DAYS = Pattern.compile("([0-9]{1,4})d");
     private static final Pattern SIZE = Pattern.compile("([0-9]{1,6})([KMGT])(iB?|B)");
@@ -39,15 +25,14 @@ final class HistoryOptions {
 
     private HistoryOptions() {}
 
-    static HistoryRetention ofGateway(OptionValues values, FlagChecks checks) {
-        return parse(values.text(OF_GATEWAY), checks.problems());
+    static HistoryRetention ofGateway(CommandLine line) {
+        return parse(line.text(NAME), line.problems());
     }
 
-    static HistoryRetention ofUp(
-            OptionValues values, FlagChecks checks, boolean inMemory, boolean backup) {
+    static HistoryRetention ofUp(CommandLine line, boolean inMemory, boolean backup) {
         String ofCluster = inMemory ? IN_MEMORY : ON_DISK;
         String standard = backup ? OF_BACKUP : ofCluster;
-        return parse(values.isGiven(OF_UP) ? values.text(OF_UP) : standard, checks.problems());
+        return parse(line.isGiven(NAME) ? line.text(NAME) : standard, line.problems());
     }
 
     static HistoryRetention parse(String text, List<String> problems) {

@@ -1,9 +1,7 @@
 package io.leme.launcher.flag;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.gateway.config.ReleaseSettings;
-import io.leme.launcher.flag.option.FlagChecks;
-import io.leme.launcher.flag.option.Option;
-import io.leme.launcher.flag.option.OptionValues;
 import io.leme.launcher.flag.release.FeatureGatesFlag;
 import io.leme.launcher.flag.release.RuntimeConfigFlag;
 import io.leme.launcher.flag.release.VersionFlag;
@@ -13,122 +11,81 @@ import io.leme.machinery.meta.release.RuntimeConfig;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/// The options about the release of Kubernetes and its features.
-final class ReleaseOptions {
+/// Reads the flags for the Kubernetes version and its features.
+record ReleaseOptions(CommandLine line) {
     /// Kubernetes can go back by three releases at most.
     private static final int OLDEST_COMPATIBLE_MINOR = KubernetesRelease.NEWEST.minor() - 3;
 
-    private static final Option EMULATED =
-            new Option(
-                    "--emulated-version",
-                    "VERSION",
-                    "The release of Kubernetes to serve, from "
-                            + KubernetesRelease.OLDEST
-                            + " to "
-                            + KubernetesRelease.NEWEST
-                            + " (default: the newest).");
-    private static final Option COMPATIBLE =
-            new Option(
-                    "--min-compatibility-version",
-                    "VERSION",
-                    "The oldest release to which the cluster can go back (default: the one"
-                            + " before the served one).");
-    private static final Option GATES =
-            new Option(
-                    "--feature-gates",
-                    "NAME=BOOLEAN[,...]",
-                    "Feature gates to change. A change that the gateway lacks stops the start.");
-    private static final Option RUNTIME_CONFIG =
-            new Option(
-                    "--runtime-config",
-                    "GROUP/VERSION[/RESOURCE]=BOOLEAN[,...]",
-                    "Built-in APIs to switch off or on. Only stable versions can be on.");
-    private static final Option FORWARD =
-            Option.ofSwitch(
-                    "--emulation-forward-compatible",
-                    "false",
-                    "In an emulated release, also serve the higher versions of the APIs that"
-                            + " are on.");
-    private static final Option NAMED_FORWARD =
-            Option.ofSwitch(
-                    "--runtime-config-emulation-forward-compatible",
-                    "false",
-                    "Stops the start if --runtime-config names a version that has more"
-                            + " resources in a later release.");
-
-    static final List<Option> ALL =
-            List.of(EMULATED, COMPATIBLE, GATES, RUNTIME_CONFIG, FORWARD, NAMED_FORWARD);
-
-    private final OptionValues values;
-    private final List<String> problems;
-
-    private ReleaseOptions(OptionValues values, List<String> problems) {
-        this.values = values;
-        this.problems = problems;
-    }
-
-    static ReleaseSettings settings(OptionValues values, FlagChecks checks, List<String> notices) {
-        if (ALL.stream().noneMatch(values::isGiven)) {
+    static ReleaseSettings settings(CommandLine line) {
+        if (Stream.of(
+                        "--emulated-version",
+                        "--min-compatibility-version",
+                        "--feature-gates",
+                        "--runtime-config",
+                        "--emulation-forward-compatible",
+                        "--runtime-config-emulation-forward-compatible")
+                .noneMatch(line::isGiven)) {
             return ReleaseSettings.STANDARD;
         }
-        var options = new ReleaseOptions(values, checks.problems());
-        Features features = options.features(notices);
+        var options = new ReleaseOptions(line);
+        Features features = options.features();
         var forward =
                 new RuntimeConfigFlag.Forward(
-                        options.isOnInEmulation(FORWARD, features),
-                        options.isOnInEmulation(NAMED_FORWARD, features));
+                        options.isOnInEmulation("--emulation-forward-compatible", features),
+                        options.isOnInEmulation(
+                                "--runtime-config-emulation-forward-compatible", features));
         return new ReleaseSettings(
                 features,
                 options.read(
-                        RUNTIME_CONFIG,
+                        "--runtime-config",
                         given -> RuntimeConfigFlag.parse(given, features, forward),
                         RuntimeConfig.STANDARD));
     }
 
-    private Features features(List<String> notices) {
+    private Features features() {
         int minor =
-                minor(EMULATED, KubernetesRelease.OLDEST.minor(), KubernetesRelease.NEWEST.minor())
+                minor(
+                                "--emulated-version",
+                                KubernetesRelease.OLDEST.minor(),
+                                KubernetesRelease.NEWEST.minor())
                         .orElse(KubernetesRelease.NEWEST.minor());
         KubernetesRelease release = KubernetesRelease.parse("1." + minor).orElseThrow();
-        int compatible = minor(COMPATIBLE, OLDEST_COMPATIBLE_MINOR, minor).orElse(minor - 1);
+        int compatible =
+                minor("--min-compatibility-version", OLDEST_COMPATIBLE_MINOR, minor)
+                        .orElse(minor - 1);
         if (compatible == KubernetesRelease.V1_37.minor()) {
-            problems.add(
-                    COMPATIBLE.name()
-                            + ": 1.37 would allow the CEL function includes, which the"
-                            + " gateway lacks");
+            line.problem(
+                    "--min-compatibility-version: 1.37 would allow the CEL function includes,"
+                            + " which the gateway lacks");
         }
         var gates = new FeatureGatesFlag(release, compatible);
         return read(
-                GATES,
-                given -> gates.parse(given, notice -> notices.add(GATES.name() + ": " + notice)),
+                "--feature-gates",
+                given -> gates.parse(given, notice -> line.warn("--feature-gates: " + notice)),
                 Features.of(release));
     }
 
-    private Optional<Integer> minor(Option option, int oldest, int newest) {
+    private Optional<Integer> minor(String option, int oldest, int newest) {
         return read(option, given -> VersionFlag.minor(given, oldest, newest), Optional.empty());
     }
 
-    private boolean isOnInEmulation(Option option, Features features) {
-        boolean on = values.isOn(option);
+    private boolean isOnInEmulation(String option, Features features) {
+        boolean on = line.isOn(option);
         if (on && features.release() == KubernetesRelease.NEWEST) {
-            problems.add(
-                    option.name()
-                            + " needs an "
-                            + EMULATED.name()
-                            + " below "
-                            + KubernetesRelease.NEWEST);
+            line.problem(option + " needs an --emulated-version below " + KubernetesRelease.NEWEST);
         }
         return on;
     }
 
     /// @param invalid stands in for a value that is refused, so that the other options are checked
     ///   too
-    private <T> T read(Option option, Function<List<String>, T> parser, T invalid) {
+    private <T> T read(String option, Function<List<String>, T> parser, T invalid) {
         try {
-            return parser.apply(values.list(option));
+            return parser.apply(line.list(option));
         } catch (IllegalArgumentException refused) {
-            problems.add(option.name() + ": " + refused.getMessage());
+            line.problem(option + ": " + refused.getMessage());
             return invalid;
         }
     }

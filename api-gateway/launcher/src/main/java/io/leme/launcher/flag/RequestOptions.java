@@ -1,87 +1,58 @@
 package io.leme.launcher.flag;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.ConnectionSettings;
 import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.config.SniCertificate;
-import io.leme.launcher.flag.option.FlagChecks;
-import io.leme.launcher.flag.option.Option;
-import io.leme.launcher.flag.option.OptionValues;
-import io.leme.launcher.flag.serving.BrowserOptions;
-import io.leme.launcher.flag.serving.ConnectionOptions;
-import io.leme.launcher.flag.serving.LimitOptions;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
-/// The options of `leme gateway` about its connections and the requests on them.
+/// Reads the flags for connections, request limits, shutdown and browsers.
 final class RequestOptions {
-    private static final Option EXTERNAL_HOST =
-            new Option(
-                    "--external-hostname",
-                    "HOST[:PORT]",
-                    "The gateway's name in discovery and in the URL of its public keys"
-                            + " (default: --advertise-address).");
-    private static final Option ADVERTISED_PORT =
-            new Option(
-                    "--advertise-port",
-                    "PORT",
-                    "0",
-                    "The port that pods are sent to, as in k3s; 0 is --secure-port.");
-    private static final Option LIVEZ_GRACE =
-            new Option(
-                    "--livez-grace-period",
-                    "DURATION",
-                    "0s",
-                    "Time after the start in which /livez passes while caches are being filled.");
-    private static final Option LOG_FORMAT =
-            new Option("--logging-format", "FORMAT", "text", "text or json.");
 
-    static final List<Option> ALL =
-            Stream.of(
-                            ConnectionOptions.ALL,
-                            LimitOptions.ALL,
-                            BrowserOptions.ALL,
-                            List.of(EXTERNAL_HOST, ADVERTISED_PORT, LIVEZ_GRACE, LOG_FORMAT))
-                    .flatMap(List::stream)
-                    .toList();
+    private static final double MAX_GOAWAY_CHANCE = 0.02;
 
     private RequestOptions() {}
 
-    static ServingSettings settings(OptionValues values, FlagChecks checks, List<String> notices) {
-        List<String> problems = checks.problems();
-        ConnectionSettings connections = ConnectionOptions.settings(values, problems, notices);
+    static ServingSettings settings(CommandLine line) {
+        ConnectionSettings connections = connections(line);
         for (SniCertificate each : connections.sniCertificates()) {
             for (Path file : List.of(each.files().certificate(), each.files().key())) {
-                var _ = checks.file("--tls-sni-cert-key", Optional.of(file));
+                var _ = FlagChecks.file(line, "--tls-sni-cert-key", Optional.of(file));
             }
         }
-        RequestLimits limits = LimitOptions.limits(values, problems);
-        int port = checks.port(ADVERTISED_PORT.name(), values.number(ADVERTISED_PORT));
+        RequestLimits limits = limits(line);
+        int port = FlagChecks.port(line, "--advertise-port");
         return new ServingSettings(
                 connections,
                 limits,
-                LimitOptions.shutdown(values, limits),
-                BrowserOptions.settings(values, problems),
-                externalHost(values, problems),
+                shutdown(line, limits),
+                browsers(line),
+                externalHost(line),
                 port == 0 ? OptionalInt.empty() : OptionalInt.of(port),
-                values.period(LIVEZ_GRACE),
-                isJsonLog(values, problems));
+                line.period("--livez-grace-period"),
+                isJsonLog(line));
     }
 
     /// An address of IPv6 gets its brackets.
-    private static Optional<String> externalHost(OptionValues values, List<String> problems) {
-        String given = values.text(EXTERNAL_HOST);
+    private static Optional<String> externalHost(CommandLine line) {
+        String given = line.text("--external-hostname");
         if (given.isEmpty()) {
             return Optional.empty();
         }
         String host = given.matches("[^\\[]*:.*:.*") ? "[" + given + "]" : given;
         if (!isAuthority(host)) {
-            problems.add(EXTERNAL_HOST.name() + ": " + given + " is not of the form HOST[:PORT]");
+            line.problem("--external-hostname: " + given + " is not of the form HOST[:PORT]");
         }
         return Optional.of(host);
     }
@@ -97,11 +68,107 @@ final class RequestOptions {
         }
     }
 
-    private static boolean isJsonLog(OptionValues values, List<String> problems) {
-        String format = values.text(LOG_FORMAT);
+    private static boolean isJsonLog(CommandLine line) {
+        String format = line.text("--logging-format");
         if (!format.equals("text") && !format.equals("json")) {
-            problems.add(LOG_FORMAT.name() + ": " + format + " is neither text nor json");
+            line.problem("--logging-format", "is neither text nor json");
         }
         return format.equals("json");
+    }
+
+    private static RequestLimits limits(CommandLine line) {
+        int before = line.problems().size();
+        var limits =
+                new RequestLimits(
+                        line.period("--request-timeout"),
+                        Duration.ofSeconds(line.count("--min-request-timeout")),
+                        line.count("--max-requests-inflight"),
+                        line.count("--max-mutating-requests-inflight"),
+                        line.isOn("--enable-priority-and-fairness"));
+        // A value that can't be read counts as zero, and is reported already.
+        if (line.problems().size() == before) {
+            refuseZeros(limits, line);
+        }
+        return limits;
+    }
+
+    private static void refuseZeros(RequestLimits limits, CommandLine line) {
+        if (limits.timeout().isZero()) {
+            line.problem("--request-timeout must be positive");
+        }
+        if (limits.minWatchTimeout().isZero()) {
+            line.problem("--min-request-timeout must be positive");
+        }
+        if (limits.priorityAndFairness() && limits.maxReading() == 0 && limits.maxMutating() == 0) {
+            line.problem(
+                    "--max-requests-inflight and --max-mutating-requests-inflight must add up"
+                            + " to something positive");
+        }
+    }
+
+    private static ShutdownSettings shutdown(CommandLine line, RequestLimits limits) {
+        return new ShutdownSettings(
+                line.period("--shutdown-delay-duration"),
+                line.isOn("--shutdown-send-retry-after"),
+                line.period("--shutdown-watch-termination-grace-period"),
+                limits.timeout());
+    }
+
+    private static ConnectionSettings connections(CommandLine line) {
+        int streams = line.count("--http2-max-streams-per-connection");
+        return new ConnectionSettings(
+                TlsOptions.policy(line),
+                TlsOptions.sniCertificates(line),
+                streams == 0 ? ConnectionSettings.STANDARD.maxStreams() : streams,
+                goawayChance(line),
+                line.isOn("--permit-port-sharing"),
+                line.isOn("--permit-address-sharing"));
+    }
+
+    private static double goawayChance(CommandLine line) {
+        double chance = line.decimal("--goaway-chance");
+        if (chance >= 0 && chance <= MAX_GOAWAY_CHANCE) {
+            return chance;
+        }
+        line.problem("--goaway-chance can not be less than 0 or greater than 0.02");
+        return 0;
+    }
+
+    private static BrowserSettings browsers(CommandLine line) {
+        List<String> directives = line.list("--strict-transport-security-directives");
+        for (String each : directives) {
+            if (!each.matches("includeSubDomains|preload|max-age=(\\d+|\"\\d+\")")) {
+                line.problem(
+                        "--strict-transport-security-directives: "
+                                + each
+                                + " is none of max-age=SECONDS, includeSubDomains, preload");
+            }
+        }
+        return new BrowserSettings(
+                directives,
+                line.list("--cors-allowed-origins").stream()
+                        .flatMap(each -> origin(each, line).stream())
+                        .toList(),
+                line.isOn("--console"));
+    }
+
+    /// Without both ends, `example.com` would also allow `example.com.evil.net`.
+    private static Optional<Pattern> origin(String regex, CommandLine line) {
+        boolean hasStart = regex.contains("^") || regex.contains("//");
+        boolean hasEnd = regex.contains("$") || regex.contains(":");
+        if (!hasStart || !hasEnd) {
+            line.problem(
+                    "--cors-allowed-origins: "
+                            + regex
+                            + " does not pin to start/end of host in the origin header");
+        }
+        try {
+            return Optional.of(Pattern.compile(regex));
+        } catch (PatternSyntaxException e) {
+            line.problem(
+                    "--cors-allowed-origins: %s is not a regular expression: %s"
+                            .formatted(regex, e.getDescription()));
+            return Optional.empty();
+        }
     }
 }

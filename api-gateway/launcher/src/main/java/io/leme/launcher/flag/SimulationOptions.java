@@ -1,82 +1,76 @@
 package io.leme.launcher.flag;
 
-import io.leme.launcher.flag.option.Option;
-import io.leme.launcher.flag.option.OptionValues;
+import io.leme.common.cli.CommandLine;
+import io.leme.machinery.meta.format.IpNetwork;
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/// The options of `leme up` for a cluster with simulated nodes.
+/// Reads the flags for simulated nodes and their network.
 final class SimulationOptions {
     private static final int MAX_NODES = 5000;
 
-    private static final Option NODES =
-            new Option(
-                    "--nodes",
-                    "N",
-                    "Run controllers, a scheduler and N simulated nodes, so that workloads become"
-                            + " ready (default: none of these).");
-    private static final Option POD_START_DELAY =
-            new Option(
-                    "--pod-start-delay",
-                    "DURATION",
-                    "0s",
-                    "With --nodes: how long the containers of a pod take to start.");
-    private static final Option TIME_SCALE =
-            new Option(
-                    "--time-scale",
-                    "FACTOR",
-                    "1",
-                    "With --nodes: time runs this much faster while the cluster only waits, as for"
-                            + " cron jobs, TTLs and backoffs.");
-
-    private static final Option STRICT =
-            Option.ofSwitch(
-                    SimulationSettings.STRICT_FLAG,
-                    "false",
-                    "With --nodes: nothing stands in for what only a container could do, such as"
-                            + " writing a Secret or answering as a webhook.");
-
-    static final List<Option> ALL =
-            Stream.concat(
-                            Stream.of(NODES, POD_START_DELAY, TIME_SCALE, STRICT),
-                            SimulatedNetworkOptions.ALL.stream())
-                    .toList();
+    private static final int MIN_PREFIX_LENGTH = 8;
 
     private SimulationOptions() {}
 
     /// Empty without `--nodes`.
-    static Optional<SimulationSettings> settings(OptionValues values, List<String> problems) {
-        if (!values.isGiven(NODES)) {
-            ALL.stream()
-                    .filter(values::isGiven)
-                    .forEach(option -> problems.add(option.name() + " needs " + NODES.name()));
+    static Optional<SimulationSettings> settings(CommandLine line) {
+        if (!line.isGiven("--nodes")) {
+            line.need("--nodes", "--pod-start-delay", "--time-scale", "--strict-simulation");
+            line.need("--nodes", "--cluster-cidr", "--proxy", "--proxy-annotated");
             return Optional.empty();
         }
-        Duration delay = values.duration(POD_START_DELAY);
+        Duration delay = line.duration("--pod-start-delay");
         if (delay.isNegative()) {
-            problems.add(POD_START_DELAY.name() + " must not be negative");
+            line.problem("--pod-start-delay must not be negative");
         }
-        int nodes = number(values, NODES, 0, MAX_NODES, problems);
+        int nodes = line.number("--nodes", 0, MAX_NODES);
         return Optional.of(
                 new SimulationSettings(
                         nodes,
                         delay,
-                        number(values, TIME_SCALE, 1, SimulationSettings.MAX_TIME_SCALE, problems),
+                        line.number("--time-scale", 1, SimulationSettings.MAX_TIME_SCALE),
                         Optional.empty(),
-                        values.isOn(STRICT),
-                        SimulatedNetworkOptions.settings(values, nodes, problems)));
+                        line.isOn("--strict-simulation"),
+                        network(line, nodes)));
     }
 
-    private static int number(
-            OptionValues values, Option option, long min, long max, List<String> problems) {
-        int known = problems.size();
-        int number = values.number(option);
-        if (problems.size() == known && (number < min || number > max)) {
-            problems.add("%s must be from %d to %d".formatted(option.name(), min, max));
+    private static NetworkSettings network(CommandLine line, int nodes) {
+        return new NetworkSettings(
+                clusterCidr(line.text("--cluster-cidr"), nodes, line), proxyMode(line));
+    }
+
+    private static NetworkSettings.ProxyMode proxyMode(CommandLine line) {
+        boolean annotated = line.isOn("--proxy-annotated");
+        if (line.isOn("--proxy")) {
+            return NetworkSettings.ProxyMode.ALL;
         }
-        return number;
+        return annotated ? NetworkSettings.ProxyMode.ANNOTATED : NetworkSettings.ProxyMode.OFF;
+    }
+
+    private static Optional<IpNetwork> clusterCidr(String text, int nodes, CommandLine line) {
+        Optional<IpNetwork> network =
+                IpNetwork.parse(text).map(IpNetwork::masked).filter(SimulationOptions::isUsable);
+        if (network.isPresent()) {
+            int ranges = 1 << (NetworkSettings.NODE_PREFIX_LENGTH - network.get().prefixLength());
+            if (ranges < nodes) {
+                line.problem(
+                        "--cluster-cidr: %s has ranges for %d of the %d nodes"
+                                .formatted(text, ranges, nodes));
+            }
+        } else if (!text.isEmpty()) {
+            line.problem(
+                    "--cluster-cidr", "is not a network of IPv4 unicast addresses, from /8 to /24");
+        }
+        return network;
+    }
+
+    private static boolean isUsable(IpNetwork network) {
+        return network.address().family() == 4
+                && network.address().isGlobalUnicast()
+                && network.prefixLength() >= MIN_PREFIX_LENGTH
+                && network.prefixLength() <= NetworkSettings.NODE_PREFIX_LENGTH;
     }
 }

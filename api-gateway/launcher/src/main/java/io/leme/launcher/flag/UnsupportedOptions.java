@@ -1,9 +1,7 @@
 package io.leme.launcher.flag;
 
-import io.leme.launcher.flag.option.Option;
-import io.leme.launcher.flag.option.OptionValues;
-import io.leme.launcher.flag.option.UnsupportedOption;
-import io.leme.launcher.flag.option.UnsupportedOption.Treatment;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.FlagSpec;
 import io.leme.machinery.meta.BundledText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,34 +17,44 @@ final class UnsupportedOptions {
 
     private final Map<String, UnsupportedOption> byName = new LinkedHashMap<>();
 
-    Optional<Option> find(String name) {
+    enum Treatment {
+        IGNORE,
+        REFUSE
+    }
+
+    /// @param harmless values that ask for what the gateway does anyway
+    /// @param treatment what happens for other values
+    record UnsupportedOption(
+            FlagSpec option, List<String> harmless, Treatment treatment, String reason) {}
+
+    Optional<FlagSpec> find(String name) {
         return Optional.ofNullable(all().get(name)).map(UnsupportedOption::option);
     }
 
-    /// Judges the options that were given.
-    ///
-    /// @param problems receives those that are refused
-    /// @param notices receives those that have no effect, one line for each reason
-    void check(OptionValues values, List<String> problems, List<String> notices) {
+    /// Reports refused flags as problems, and ignored ones in one warning for each reason.
+    void check(CommandLine line) {
         Map<String, List<String>> ignored = new LinkedHashMap<>();
         for (UnsupportedOption each : byName.values()) {
-            Option option = each.option();
-            if (!values.isGiven(option) || each.harmless().contains(value(values, option))) {
+            FlagSpec option = each.option();
+            if (!line.given().contains(option.name())
+                    || each.harmless().contains(value(line, option))) {
                 continue;
             }
             switch (each.treatment()) {
                 case IGNORE ->
                         ignored.computeIfAbsent(each.reason(), _ -> new ArrayList<>())
                                 .add(option.name());
-                case REFUSE -> problems.add(option.name() + " is not supported: " + each.reason());
+                case REFUSE -> line.problem(option.name() + " is not supported: " + each.reason());
             }
         }
         ignored.forEach((reason, names) ->
-                notices.add("No effect of " + String.join(", ", names) + ": " + reason));
+                line.warn("No effect of " + String.join(", ", names) + ": " + reason));
     }
 
-    private static String value(OptionValues values, Option option) {
-        return option.isSwitch() ? Boolean.toString(values.isOn(option)) : values.text(option);
+    private static String value(CommandLine line, FlagSpec option) {
+        return option.isSwitch()
+                ? Boolean.toString(line.isOn(option.name()))
+                : line.text(option.name());
     }
 
     /// By their names, in the order of the table.
@@ -76,10 +84,7 @@ final class UnsupportedOptions {
 
     private static UnsupportedOption option(String[] words, Treatment treatment, String reason) {
         boolean isSwitch = words.length > 1 && words[1].equals("switch");
-        Option option =
-                isSwitch
-                        ? Option.ofSwitch(words[0], "", reason)
-                        : new Option(words[0], "VALUE", reason);
+        FlagSpec option = FlagSpec.hidden(words[0], isSwitch);
         List<String> harmless = List.of(words).subList(isSwitch ? 2 : 1, words.length);
         return new UnsupportedOption(option, harmless, treatment, reason);
     }

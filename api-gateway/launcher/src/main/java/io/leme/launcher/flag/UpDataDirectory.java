@@ -1,16 +1,16 @@
 package io.leme.launcher.flag;
 
+import io.leme.common.cli.CommandLine;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /// The layout of the data directory of `leme up`.
 ///
 /// @param root absolute
 public record UpDataDirectory(Path root) {
     /// The directory of the command line, or the default one.
-    static UpDataDirectory at(Optional<Path> path) {
-        Path chosen = path.orElse(Path.of(UpOptions.DEFAULT_DATA_DIRECTORY));
+    public static UpDataDirectory of(CommandLine line) {
+        Path chosen = line.path("--data-dir").orElse(Path.of("leme-data"));
         return new UpDataDirectory(chosen.toAbsolutePath().normalize());
     }
 

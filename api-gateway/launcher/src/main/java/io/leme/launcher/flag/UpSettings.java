@@ -1,17 +1,15 @@
 package io.leme.launcher.flag;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.GatewayCommands;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
-import io.leme.launcher.flag.backup.UpBackup;
-import io.leme.launcher.flag.option.FlagChecks;
-import io.leme.launcher.flag.option.OptionValues;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -100,30 +98,14 @@ public record UpSettings(
                 notices);
     }
 
-    /// The request of a command line.
-    public sealed interface Request {
-        /// Start with these settings.
-        record Start(UpSettings settings) implements Request {}
-
-        /// Print this text and exit.
-        record Print(String text) implements Request {}
+    public static CommandLine commandLine(List<String> arguments) {
+        return CommandLine.parse(GatewayCommands.UP, arguments);
     }
 
-    /// Parses a command line.
-    ///
-    /// @throws ConfigException with all problems
-    public static Request parse(List<String> arguments) {
-        List<String> problems = new ArrayList<>();
-        OptionValues values = OptionValues.parse(UpOptions.ALL, arguments, problems);
-        if (values.isHelp()) {
-            return new Request.Print(UpOptions.help());
-        }
-
-        UpSettings settings =
-                UpOptions.settings(values, new FlagChecks(problems), new ArrayList<>());
-        if (!problems.isEmpty()) {
-            throw new CommandLineException(problems);
-        }
-        return new Request.Start(settings);
+    /// @throws io.leme.common.cli.UsageException with all problems
+    public static UpSettings of(CommandLine line) {
+        UpSettings settings = UpOptions.settings(line);
+        line.check();
+        return settings;
     }
 }

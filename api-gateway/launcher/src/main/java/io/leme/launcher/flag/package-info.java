@@ -1,12 +1,8 @@
-/// Command lines of `leme up`, `leme env` and `leme gateway`, and the layout of the data directory.
+/// Converts the flags of `leme up` and `leme gateway` to settings, and defines the layout of the
+/// data directory. [io.leme.common.cli.GatewayCommands] declares the flags.
 ///
-/// *Options* are a command line as typed, *settings* are its validated meaning, and a *problem* is
-/// one error in it, as one line of text.
-///
-/// Settings are never built from a command line with problems, and all problems are reported
-/// together. Paths in settings are absolute. This package opens no port and generates no key.
-///
-/// Used by `cli`.
+/// All problems of a command line are reported together, and no settings are returned then. Paths
+/// in settings are absolute. This package opens no port and generates no key.
 @NullMarked
 package io.leme.launcher.flag;
 

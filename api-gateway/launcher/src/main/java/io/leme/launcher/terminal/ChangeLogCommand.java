@@ -4,33 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.cli.CommandLine;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.text.Documents;
+import io.leme.launcher.terminal.text.Output;
+import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
+import java.util.stream.Collectors;
 
 /// `leme log`: the changes of objects, newest first.
-@Command(
-        description =
-                "Lists who changed objects when, newest first; also objects that were deleted.",
-        footer = {
-            "",
-            TypedMoment.HELP,
-            "",
-            "Examples:",
-            "  leme log deploy/web             the changes of one object",
-            "  leme log deploy --no-status     those of a type, without status and bookkeeping",
-            "  leme log -A --since 10m         all that happened in the last ten minutes",
-            "  leme log --since 14:00 --until 14:05 -o json"
-        })
 final class ChangeLogCommand extends ApiCommand {
     private static final int DEFAULT_LIMIT = 100;
 
@@ -40,56 +28,33 @@ final class ChangeLogCommand extends ApiCommand {
         JSON
     }
 
-    @Mixin private TargetOptions targets = new TargetOptions();
-
-    @Option(names = "--since", paramLabel = "MOMENT", description = "Only the changes after it.")
-    private @Nullable String since;
-
-    @Option(names = "--until", paramLabel = "MOMENT", description = "Only the changes up to it.")
-    private @Nullable String until;
-
-    @Option(
-            names = "--limit",
-            paramLabel = "N",
-            description =
-                    "At most so many; 0 for all. Default: "
-                            + DEFAULT_LIMIT
-                            + ", or all with --since.")
-    private @Nullable Integer limit;
-
-    @Option(names = "--heartbeats", description = "List heartbeats instead of counting them.")
-    private boolean withHeartbeats;
-
-    @Option(
-            names = "--no-status",
-            description =
-                    "Leave out the changes that have only status or a controller's bookkeeping.")
-    private boolean withoutStatus;
-
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FORMAT",
-            description = "wide (more of each difference, and audit IDs) or json.")
-    private Format format = Format.TEXT;
-
+    private final TargetOptions targets = TargetOptions.of(line);
+    private final Format format = line.choice("--output", Format.class);
+    private final boolean withHeartbeats = line.isOn("--heartbeats");
+    private final boolean withoutStatus = line.isOn("--no-status");
+    private final int limit = limit(line);
     private long listed;
     private boolean hasMore;
+
+    ChangeLogCommand(CommandLine line) {
+        super(line);
+    }
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
         var history = new HistoryClient(api, terminal);
-        if (limit != null && limit < 0) {
-            throw usageError("--limit must not be negative");
-        }
+
         Optional<String> start =
-                Optional.ofNullable(since).map(each -> TypedMoment.name("--since", each, history));
+                line.isGiven("--since")
+                        ? Optional.of(TypedMoment.name(line, "--since", history))
+                        : Optional.empty();
         Optional<ObjectTarget> target = targets.atMostOne(api);
         ChangeSelection query = ChangeSelection.of(targets.fields(target, api));
         if (start.isPresent()) {
             query = query.with("since", start.get());
         }
-        if (until != null) {
-            query = query.with("until", TypedMoment.name("--until", until, history));
+        if (line.isGiven("--until")) {
+            query = query.with("until", TypedMoment.name(line, "--until", history));
         }
         boolean found =
                 format == Format.JSON
@@ -104,7 +69,7 @@ final class ChangeLogCommand extends ApiCommand {
                     "No changes"
                             + target.map(each -> " of " + each)
                                     .orElse(
-                                            targets.isAllNamespaces()
+                                            targets.allNamespaces()
                                                     ? ""
                                                     : " in namespace " + targets.namespace(api))
                             + ".");
@@ -118,7 +83,7 @@ final class ChangeLogCommand extends ApiCommand {
 
     /// @return whether there was any change
     private boolean printText(ChangeSelection query, HistoryClient history, Terminal terminal) {
-        var printer = new ChangePrinter(terminal, targets.isAllNamespaces());
+        var printer = new ChangePrinter(terminal, targets.allNamespaces());
         var heartbeats = new FoldedHeartbeats();
         Consumer<JsonNode> print =
                 change -> {
@@ -155,7 +120,7 @@ final class ChangeLogCommand extends ApiCommand {
         if (withoutStatus && ChangeSelection.isRoutine(change)) {
             return true;
         }
-        hasMore = most() > 0 && listed == most();
+        hasMore = limit > 0 && listed == limit;
         if (!hasMore) {
             listed++;
             output.accept(change);
@@ -164,14 +129,15 @@ final class ChangeLogCommand extends ApiCommand {
     }
 
     /// 0 for all.
-    private int most() {
-        return Objects.requireNonNullElse(limit, since == null ? DEFAULT_LIMIT : 0);
+    private static int limit(CommandLine line) {
+        int standard = line.isGiven("--since") ? 0 : DEFAULT_LIMIT;
+        return line.isGiven("--limit") ? line.count("--limit") : standard;
     }
 
     /// One more than is listed shows whether there are more. Smaller pages than the default would
     /// be too many where most changes are heartbeats.
     private int expected() {
-        return most() > 0 && most() <= DEFAULT_LIMIT ? DEFAULT_LIMIT + 1 : 0;
+        return limit > 0 && limit <= DEFAULT_LIMIT ? DEFAULT_LIMIT + 1 : 0;
     }
 
     /// Whether changes that were asked for may be missing. At revision 1 none has been dropped.
@@ -185,5 +151,36 @@ final class ChangeLogCommand extends ApiCommand {
                 : oldest.hasNonNull("time")
                         && Instant.parse(moment)
                                 .isBefore(Instant.parse(oldest.path("time").asText()));
+    }
+
+    /// Counts the heartbeats that are not shown, by resource.
+    private static final class FoldedHeartbeats {
+        private final Map<String, Long> counts = new TreeMap<>();
+
+        /// @return whether the change is a heartbeat, and was counted
+        boolean fold(JsonNode change) {
+            if (!change.path("heartbeat").asBoolean()) {
+                return false;
+            }
+            counts.merge(change.path("object").path("resource").asText(), 1L, Long::sum);
+            return true;
+        }
+
+        boolean isEmpty() {
+            return counts.isEmpty();
+        }
+
+        void print(Output out) {
+            if (!counts.isEmpty()) {
+                String summary =
+                        counts.entrySet().stream()
+                                .map(each -> each.getValue() + " of " + each.getKey())
+                                .collect(Collectors.joining(", "));
+                out.line(
+                        out.styled(
+                                Style.DIM,
+                                "Heartbeats: " + summary + " (--heartbeats shows them)"));
+            }
+        }
     }
 }

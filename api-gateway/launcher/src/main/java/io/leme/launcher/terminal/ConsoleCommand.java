@@ -1,6 +1,7 @@
 package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.leme.common.cli.CommandLine;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.RefusedRequest;
@@ -8,15 +9,14 @@ import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
 import java.net.HttpURLConnection;
-import picocli.CommandLine.Command;
 
 /// `leme console`: a new link to the console.
-@Command(
-        description =
-                "Prints a link that signs in to the console once, as the user of the kubeconfig.",
-        footer = {"", "Examples:", "  leme console", "  leme console --context staging"})
 final class ConsoleCommand extends ApiCommand {
     private static final ApiPath LINKS = new ApiPath("/console/links");
+
+    ConsoleCommand(CommandLine line) {
+        super(line);
+    }
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {

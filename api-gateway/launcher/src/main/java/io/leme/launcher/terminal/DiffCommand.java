@@ -3,6 +3,7 @@ package io.leme.launcher.terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.cli.CommandLine;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
@@ -13,24 +14,8 @@ import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
 import java.net.HttpURLConnection;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /// `leme diff`: the net changes between two moments.
-@Command(
-        description = "Shows how objects differ between two moments, or between one and now.",
-        footer = {
-            "",
-            TypedMoment.HELP,
-            "",
-            "Examples:",
-            "  leme diff                                    the last ten minutes",
-            "  leme diff deploy/web --from 14:05            one object, from then to now",
-            "  leme diff configmaps --from 1h --to 30m      a type",
-            "  leme diff -A --from 'yesterday 18:00'        everything"
-        })
 final class DiffCommand extends ApiCommand {
     private static final ApiPath COMPARISONS = HistoryClient.GROUP.child("comparisons");
 
@@ -39,37 +24,25 @@ final class DiffCommand extends ApiCommand {
         JSON
     }
 
-    @Mixin private TargetOptions targets = new TargetOptions();
+    private final TargetOptions targets = TargetOptions.of(line);
+    private final Format format = line.choice("--output", Format.class);
+    private final boolean hasStart = line.isGiven("--since");
 
-    @Option(
-            names = {"--from", "--since"},
-            paramLabel = "MOMENT",
-            description = "The earlier moment. Default: 10m.")
-    private @Nullable String from;
-
-    @Option(
-            names = {"--to", "--until"},
-            paramLabel = "MOMENT",
-            description = "The later one. Default: now.")
-    private String to = "now";
-
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FORMAT",
-            description = "json.")
-    private Format format = Format.TEXT;
+    DiffCommand(CommandLine line) {
+        super(line);
+    }
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
         var history = new HistoryClient(api, terminal);
-        if (from == null && !to.equals("now")) {
-            throw usageError("--to needs --from");
+        if (!hasStart && !line.text("--until").equals("now")) {
+            line.need("--since", "--until");
         }
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("apiVersion", HistoryClient.API_VERSION).put("kind", "Comparison");
         ObjectNode spec = request.putObject("spec");
-        spec.put("from", TypedMoment.name("--from", from == null ? "10m" : from, history));
-        spec.put("to", TypedMoment.name("--to", to, history));
+        spec.put("from", TypedMoment.name(line, "--since", history));
+        spec.put("to", TypedMoment.name(line, "--until", history));
         targets.fields(targets.atMostOne(api), api).forEach(spec::put);
         ObjectNode comparison = compare(request, history, terminal);
         JsonNode status = comparison.path("status");
@@ -85,8 +58,8 @@ final class DiffCommand extends ApiCommand {
         }
         if (status.path("items").isEmpty() && status.path("heartbeats").asInt() == 0) {
             terminal.note(
-                    from == null
-                            ? "No differences in the last ten minutes; --from names another moment."
+                    !hasStart
+                            ? "No differences in the last ten minutes; use --since to go back."
                             : "No differences.");
         }
     }
@@ -103,7 +76,7 @@ final class DiffCommand extends ApiCommand {
             ObjectNode oldest =
                     history.oldest()
                             .filter(each ->
-                                    from == null
+                                    !hasStart
                                             || (each.path("revision").asLong() == 1
                                                     && each.has("time")))
                             .orElseThrow(() -> refused);
@@ -114,7 +87,7 @@ final class DiffCommand extends ApiCommand {
     }
 
     private void print(JsonNode status, Terminal terminal) {
-        var printer = new ChangePrinter(terminal, targets.isAllNamespaces());
+        var printer = new ChangePrinter(terminal, targets.allNamespaces());
         Output out = terminal.out();
         for (JsonNode item : status.path("items")) {
             out.line(printer.subject(item));

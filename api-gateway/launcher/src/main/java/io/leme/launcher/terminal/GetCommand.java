@@ -3,6 +3,8 @@ package io.leme.launcher.terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
@@ -16,22 +18,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /// `leme get`: `kubectl get` at a moment of the past.
-@Command(
-        description = "Shows objects as they were at a moment, in the forms of kubectl get.",
-        footer = {
-            "",
-            TypedMoment.HELP,
-            "",
-            "Examples:",
-            "  leme get pods -A --at 14:05",
-            "  leme get deploy,pods -l app=web --at 10m -o wide",
-            "  leme get configmap/settings --at 1042 -o yaml"
-        })
 final class GetCommand extends ApiCommand {
     private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
     private static final String PAGE_SIZE = "2000";
@@ -44,50 +32,32 @@ final class GetCommand extends ApiCommand {
         NAME
     }
 
-    @Mixin private TargetOptions selection = new TargetOptions();
-
-    @Option(names = "--at", paramLabel = "MOMENT", description = "Default: now.")
-    private String at = "now";
-
-    @Option(
-            names = {"-l", "--selector"},
-            paramLabel = "LABELS",
-            description = "Such as app=web,tier!=test.")
-    private String labels = "";
-
-    @Option(
-            names = "--field-selector",
-            paramLabel = "FIELDS",
-            description = "Such as status.phase=Running.")
-    private String fields = "";
-
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FORMAT",
-            description = "wide, yaml, json or name.")
-    private Format format = Format.TABLE;
-
-    @Option(names = "--no-headers", description = "Leave out the names of the columns.")
-    private boolean withoutHeaders;
-
-    @Option(names = "--show-managed-fields", description = "Keep managedFields in YAML and JSON.")
-    private boolean withManagedFields;
-
     /// Reads the objects of a target: a single one, or the pages of a list.
     private interface Pages {
         void read(ObjectTarget target, String accept, Consumer<ObjectNode> reader);
     }
 
+    private final TargetOptions selection = TargetOptions.of(line);
+    private final Format format = line.choice("--output", Format.class);
+    private final String labels = line.text("--selector");
+    private final String fields = line.text("--field-selector");
+    private final boolean withoutHeaders = line.isOn("--no-headers");
+    private final boolean withManagedFields = line.isOn("--show-managed-fields");
+
+    GetCommand(CommandLine line) {
+        super(line);
+    }
+
     @Override
     void run(Terminal terminal, ClusterConnection api) {
         var history = new HistoryClient(api, terminal);
-        String moment = TypedMoment.name("--at", at, history);
+        String moment = TypedMoment.name(line, "--at", history);
         List<ObjectTarget> targets = selection.all(api);
         if (targets.isEmpty()) {
-            throw usageError("name a type, such as pods");
+            throw new UsageException("name a type, such as pods");
         }
         if (!targets.getFirst().name().isEmpty() && !(labels + fields).isEmpty()) {
-            throw usageError("a selector can't be combined with a name");
+            throw new UsageException("a selector can't be combined with a name");
         }
         String fixed = history.fixed(moment);
         Pages pages =
@@ -123,7 +93,7 @@ final class GetCommand extends ApiCommand {
         boolean kinds = targets.stream().map(ObjectTarget::type).distinct().count() > 1;
         var layout =
                 new ObjectTable.Layout(
-                        format == Format.WIDE, selection.isAllNamespaces(), kinds, !withoutHeaders);
+                        format == Format.WIDE, selection.allNamespaces(), kinds, !withoutHeaders);
         Map<ResourceType, ObjectTable> tables = new LinkedHashMap<>();
         for (ObjectTarget target : targets) {
             pages.read(

@@ -1,5 +1,7 @@
 package io.leme.launcher.terminal;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.ResourceType;
 import io.leme.launcher.terminal.api.ResourceTypes;
@@ -7,32 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /// The arguments by which kubectl names objects: `TYPE[,TYPE] [NAME...]` or `TYPE/NAME...`.
-final class TargetOptions {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
-
-    @Parameters(
-            paramLabel = "TYPE[/NAME]",
-            description = "As in kubectl: deploy/web, deploy web, pods.")
-    private List<String> words = new ArrayList<>();
-
-    @Option(
-            names = {"-n", "--namespace"},
-            paramLabel = "NAME",
-            description = "Default: that of the context.")
-    private String namespace = "";
-
-    @Option(
-            names = {"-A", "--all-namespaces"},
-            description = "All namespaces, and what is in none.")
-    private boolean allNamespaces;
+record TargetOptions(List<String> words, String namespace, boolean allNamespaces) {
+    static TargetOptions of(CommandLine line) {
+        return new TargetOptions(
+                line.operands(), line.text("--namespace"), line.isOn("--all-namespaces"));
+    }
 
     /// Empty for all.
     String namespace(ClusterConnection api) {
@@ -40,10 +23,6 @@ final class TargetOptions {
             return "";
         }
         return namespace.isEmpty() ? api.namespace() : namespace;
-    }
-
-    boolean isAllNamespaces() {
-        return allNamespaces;
     }
 
     /// The fields by which the history selects the objects of a target, or all of the namespace.
@@ -56,7 +35,7 @@ final class TargetOptions {
     Optional<ObjectTarget> atMostOne(ClusterConnection api) {
         List<ObjectTarget> targets = all(api);
         if (targets.size() > 1) {
-            throw new ParameterException(spec.commandLine(), "name one type or one object");
+            throw new UsageException("name one type or one object");
         }
         return targets.stream().findFirst();
     }
@@ -69,8 +48,7 @@ final class TargetOptions {
         if (slashes
                 ? !words.stream().allMatch(each -> each.matches("[^/,]+/[^/]+"))
                 : words.contains("")) {
-            throw new ParameterException(
-                    spec.commandLine(), "name objects as TYPE/NAME or as TYPE NAME");
+            throw new UsageException("name objects as TYPE/NAME or as TYPE NAME");
         }
         ResourceTypes types = ResourceTypes.discover(api);
         List<ObjectTarget> targets = new ArrayList<>();
@@ -91,8 +69,7 @@ final class TargetOptions {
 
     private ObjectTarget target(ResourceType type, String name, ClusterConnection api) {
         if (allNamespaces && type.namespaced() && !name.isEmpty()) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw new UsageException(
                     "an object is named within one namespace: use -n instead of -A");
         }
         return new ObjectTarget(type, type.namespaced() ? namespace(api) : "", name);

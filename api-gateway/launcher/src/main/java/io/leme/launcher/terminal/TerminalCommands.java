@@ -1,25 +1,22 @@
 package io.leme.launcher.terminal;
 
+import io.leme.common.cli.ClientCommands;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.UsageException;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
-import io.leme.machinery.meta.status.GoText;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.ParameterException;
 
 /// Runs a command line, and reports a failure in a line or two.
 public final class TerminalCommands {
     private static final int FAILED = 1;
-    private static final int USAGE_ERROR = 2;
 
     /// The code of a process that SIGPIPE has ended.
     private static final int BROKEN_PIPE = 141;
-
-    private static final int HELP_WIDTH = 100;
 
     private TerminalCommands() {}
 
@@ -27,23 +24,21 @@ public final class TerminalCommands {
     /// @param words the command and its arguments
     /// @return the exit code
     public static int run(String program, List<String> words, Terminal terminal) {
-        String name = words.isEmpty() ? "" : words.getFirst();
-        String typed = program + " " + name;
+        CommandLine line =
+                CommandLine.parse(new CommandSpec("", "", "", ClientCommands.ALL), words);
+        String typed = line.name(program);
         try {
-            Optional<ApiCommand> command = command(name);
-            if (command.isEmpty()) {
-                report(
-                        terminal,
-                        program + ": there is no command " + GoText.quoted(name),
-                        "Try: " + program + " --help");
-                return USAGE_ERROR;
+            Optional<String> help = line.help(program);
+            if (help.isPresent()) {
+                terminal.out().print(help.get());
+            } else {
+                command(line.check()).connectAndRun(terminal);
             }
-            run(command.get(), program, words, terminal);
             terminal.out().flush();
             return 0;
-        } catch (ParameterException wrong) {
+        } catch (UsageException wrong) {
             report(terminal, typed + ": " + wrong.getMessage(), "Try: " + typed + " --help");
-            return USAGE_ERROR;
+            return UsageException.EXIT_CODE;
         } catch (TerminalFailure failure) {
             report(terminal, typed + ": " + failure.getMessage(), failure.advice());
             return FAILED;
@@ -59,43 +54,16 @@ public final class TerminalCommands {
         }
     }
 
-    /// Only the command that is named is loaded and inspected, which keeps the start short.
-    private static Optional<ApiCommand> command(String name) {
-        return Optional.ofNullable(
-                switch (name) {
-                    case "log" -> new ChangeLogCommand();
-                    case "get" -> new GetCommand();
-                    case "diff" -> new DiffCommand();
-                    case "undo" -> new UndoCommand();
-                    case "top" -> new TopCommand();
-                    case "console" -> new ConsoleCommand();
-                    default -> null;
-                });
-    }
-
-    private static void run(
-            ApiCommand command, String program, List<String> words, Terminal terminal)
-            throws InterruptedException {
-        var line =
-                new CommandLine(command)
-                        .setCommandName(program + " " + words.getFirst())
-                        .setCaseInsensitiveEnumValuesAllowed(true)
-                        .setOverwrittenOptionsAllowed(true)
-                        .setExpandAtFiles(false)
-                        .setUsageHelpWidth(HELP_WIDTH);
-        line.getCommandSpec()
-                .usageMessage()
-                .abbreviateSynopsis(true)
-                .sortOptions(false)
-                .longOptionsMaxWidth(30);
-        if (line.parseArgs(words.stream().skip(1).toArray(String[]::new)).isUsageHelpRequested()) {
-            terminal.out()
-                    .print(
-                            line.getUsageMessage(Ansi.OFF)
-                                    .replace("\n  leme ", "\n  " + program + " "));
-        } else {
-            command.connectAndRun(terminal, words.getFirst());
-        }
+    private static ApiCommand command(CommandLine line) {
+        return switch (line.command().name()) {
+            case "log" -> new ChangeLogCommand(line);
+            case "get" -> new GetCommand(line);
+            case "diff" -> new DiffCommand(line);
+            case "undo" -> new UndoCommand(line);
+            case "top" -> new TopCommand(line);
+            case "console" -> new ConsoleCommand(line);
+            default -> throw new IllegalStateException(line.command().name());
+        };
     }
 
     private static void report(Terminal terminal, String problem, String advice) {

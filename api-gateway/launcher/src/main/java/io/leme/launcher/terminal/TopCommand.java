@@ -2,6 +2,8 @@ package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.client.LemeClient;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.common.syntax.GoDuration;
 import io.leme.common.top.KeyGrouping;
 import io.leme.common.top.RowLimit;
@@ -19,26 +21,9 @@ import io.leme.launcher.terminal.top.TopSource;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
-/// `leme top`: the prefixes and clients with the most traffic, and what takes the space.
-@Command(
-        description = "Shows live which prefixes and clients load the store, and what fills it.",
-        footer = {
-            "",
-            "Examples:",
-            "  leme top                                  through the gateway of the kubeconfig",
-            "  leme top --depth 1 --sort bytes           by resource, the largest first",
-            "  leme top --prefix /registry/pods/shop/    the single pods of a namespace",
-            "  leme top --endpoints 127.0.0.1:2379       the store itself, with all its keys"
-        })
+/// `leme top`: request rate and size by prefix and client.
 final class TopCommand extends ApiCommand {
     private static final List<String> OF_GATEWAY =
             List.of("--kubeconfig", "--context", "--as", "--as-group", "--store");
@@ -61,62 +46,25 @@ final class TopCommand extends ApiCommand {
         BYTES
     }
 
-    @Spec private CommandSpec line = CommandSpec.create();
+    private final Format format = line.choice("--output", Format.class);
+    private final Order order = line.choice("--sort", Order.class);
+    private final String prefix = line.text("--prefix");
+    private final boolean once = line.isOn("--once");
 
-    @Option(
-            names = "--prefix",
-            paramLabel = "TEXT",
-            description = "Only the keys that begin with it.")
-    private String prefix = "";
-
-    @Option(
-            names = "--depth",
-            paramLabel = "N",
-            description = "Group keys by at most N segments after the prefix. Default: 4.")
-    private int depth = KeyGrouping.DEFAULT_DEPTH;
-
-    @Option(names = "--sort", paramLabel = "ORDER", description = "count (the default) or bytes.")
-    private Order order = Order.COUNT;
-
-    @Option(
-            names = "--limit",
-            paramLabel = "N",
-            description = "The most rows of a list. Default: what fits the window, else 10.")
-    private @Nullable Integer limit;
-
-    @Option(
-            names = "--interval",
-            paramLabel = "TIME",
-            description = "Between two updates. Default: 2s.")
-    private String interval = "2s";
-
-    @Option(
-            names = "--once",
-            description = "Count for one interval, print and end. The default in a pipe.")
-    private boolean once;
-
-    @Option(
-            names = {"-o", "--output"},
-            paramLabel = "FORMAT",
-            description = "json, which implies --once.")
-    private Format format = Format.TEXT;
-
-    @Option(
-            names = "--store",
-            paramLabel = "NAME",
-            description = "Which store of the gateway. Default: main.")
-    private String store = "main";
-
-    @Mixin private EndpointOptions endpoints = new EndpointOptions();
+    TopCommand(CommandLine line) {
+        super(line);
+    }
 
     /// Options prevail over variables, and `KUBECONFIG` over `ETCDCTL_ENDPOINTS`: `leme env` sets
     /// both.
     @Override
-    void connectAndRun(Terminal terminal, String name) throws InterruptedException {
-        Optional<String> ofGateway = firstGiven(OF_GATEWAY);
-        Optional<String> ofStore = firstGiven(OF_STORE);
+    void connectAndRun(Terminal terminal) throws InterruptedException {
+        var endpoints = new EndpointOptions(line);
+        Optional<String> ofGateway = OF_GATEWAY.stream().filter(line::isGiven).findFirst();
+        Optional<String> ofStore = OF_STORE.stream().filter(line::isGiven).findFirst();
         if (ofGateway.isPresent() && ofStore.isPresent()) {
-            throw usageError(ofGateway.get() + " and " + ofStore.get() + " exclude each other");
+            throw new UsageException(
+                    ofGateway.get() + " and " + ofStore.get() + " exclude each other");
         }
         TopRequestOptions options = options(terminal);
         Duration pause = pause();
@@ -127,21 +75,18 @@ final class TopCommand extends ApiCommand {
                 show(new EndpointSource(client, options), terminal, pause);
             }
         } else if (ofStore.isPresent()) {
-            throw usageError(ofStore.get() + " needs the URL of a member in --endpoints");
+            throw new UsageException(ofStore.get() + " needs the URL of a member in --endpoints");
         } else {
-            super.connectAndRun(terminal, name);
+            super.connectAndRun(terminal);
         }
     }
 
     @Override
     void run(Terminal terminal, ClusterConnection api) throws InterruptedException {
-        show(new GatewaySource(api, store, prefix, options(terminal)), terminal, pause());
-    }
-
-    private Optional<String> firstGiven(List<String> options) {
-        return options.stream()
-                .filter(line.commandLine().getParseResult()::hasMatchedOption)
-                .findFirst();
+        show(
+                new GatewaySource(api, line.text("--store"), prefix, options(terminal)),
+                terminal,
+                pause());
     }
 
     /// For a text all rows are requested, because it joins the writes, reads and watches of each.
@@ -149,25 +94,27 @@ final class TopCommand extends ApiCommand {
         try {
             RowLimit shown = shown(terminal);
             return new TopRequestOptions(
-                    new KeyGrouping(TopRequestOptions.key(prefix), depth),
+                    new KeyGrouping(TopRequestOptions.key(prefix), line.number("--depth")),
                     format == Format.JSON
                             ? shown
                             : new RowLimit(RowLimit.MAX_ROWS, shown.byBytes()));
         } catch (IllegalArgumentException invalid) {
-            throw usageError("--" + invalid.getMessage());
+            throw new UsageException("--" + invalid.getMessage());
         }
     }
 
     private RowLimit shown(Terminal terminal) {
         int standard = isLive(terminal) ? RowLimit.MAX_ROWS : REPORT_ROWS;
-        return new RowLimit(Objects.requireNonNullElse(limit, standard), order == Order.BYTES);
+        return new RowLimit(
+                line.isGiven("--limit") ? line.number("--limit") : standard, order == Order.BYTES);
     }
 
     private Duration pause() {
-        return GoDuration.parse(interval)
+        return GoDuration.parse(line.text("--interval"))
                 .filter(time ->
                         time.compareTo(MIN_INTERVAL) >= 0 && time.compareTo(MAX_INTERVAL) <= 0)
-                .orElseThrow(() -> usageError("--interval must be a time from 100ms to 1m"));
+                .orElseThrow(
+                        () -> new UsageException("--interval must be a time from 100ms to 1m"));
     }
 
     private boolean isLive(Terminal terminal) {
@@ -196,7 +143,7 @@ final class TopCommand extends ApiCommand {
         }
     }
 
-    /// Goes on while the server is away, which is when one wants to look.
+    /// Keeps the last frame on the screen while the server is unreachable.
     private void redraw(TopSource source, ObjectNode first, Terminal terminal, Duration pause)
             throws InterruptedException {
         var screen = new TopScreen(terminal.out());

@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.common.time.HumanTime;
 import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.api.TerminalFailure;
@@ -8,22 +9,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 
-/// Turns a moment as people type it into its name in the history's API.
+/// Converts a time on the command line to the name of a moment in the history API.
 final class TypedMoment {
-    /// For the help of a command.
-    static final String HELP =
-            "A MOMENT is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC 3339, the"
-                    + " output of date), a time ago (10m, 2h30m, 1d, '10 minutes ago'), a revision,"
-                    + " the name of a change, now or oldest.";
 
     /// The clocks of client and server may differ that much.
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
 
     private TypedMoment() {}
 
-    /// @param flag for errors
     /// @throws TerminalFailure if the text is no moment, or one in the future
-    static String name(String flag, String typed, HistoryClient history) {
+    static String name(CommandLine line, String name, HistoryClient history) {
+        String flag = line.nameOf(name);
+        String typed = line.text(name);
         if (typed.equals("now") || typed.equals("oldest")) {
             return typed;
         }

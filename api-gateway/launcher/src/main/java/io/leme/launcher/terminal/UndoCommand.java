@@ -2,6 +2,8 @@ package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
@@ -18,60 +20,26 @@ import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/// `leme undo`: shows a plan, has the server try it, asks, and writes it like any client.
-@Command(
-        description = {
-            "Takes back a change of an object. Shows first what it would do, and asks.",
-            "Without --change or --to it takes the last change that is neither status, a"
-                    + " heartbeat nor a controller's bookkeeping. Only the fields that the change"
-                    + " made are reverted."
-        },
-        footer = {
-            "",
-            TypedMoment.HELP,
-            "",
-            "Examples:",
-            "  leme undo deploy/web                  its last change",
-            "  leme undo --change 1042.0             a change that leme log has listed",
-            "  leme undo cm/settings --to 14:05      all changes since then",
-            "  leme undo deploy/web --dry-run        only show and check"
-        })
+/// `leme undo`: shows a plan, validates it in a server dry run, asks for confirmation and applies
+/// it.
 final class UndoCommand extends ApiCommand {
     /// An object whose status changes all the time may need several.
     private static final int MAX_ATTEMPTS = 10;
 
-    @Mixin private TargetOptions targets = new TargetOptions();
+    private final TargetOptions targets = TargetOptions.of(line);
+    private final boolean dryRun = line.isOn("--dry-run");
+    private final boolean yes = line.isOn("--yes");
+    private final boolean force = line.isOn("--force");
 
-    @Option(names = "--change", paramLabel = "NAME", description = "The change to undo.")
-    private @Nullable String change;
-
-    @Option(names = "--to", paramLabel = "MOMENT", description = "Make the object as it was then.")
-    private @Nullable String to;
-
-    @Option(names = "--dry-run", description = "Show and check, but write nothing.")
-    private boolean dryRun;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Don't ask; needed without a terminal.")
-    private boolean yes;
-
-    @Option(
-            names = "--force",
-            description =
-                    "Also overwrite fields that have changed again since, and accept the risks"
-                            + " that the plan warns of.")
-    private boolean force;
+    UndoCommand(CommandLine line) {
+        super(line);
+    }
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
         UndoSubject subject = subject(terminal, api);
-        var printer = new ChangePrinter(terminal, change != null);
+        var printer = new ChangePrinter(terminal, line.isGiven("--change"));
         subject.change().ifPresent(each -> printer.heading(each, false));
         List<JsonNode> shown = List.of();
         List<JsonNode> approved = List.of();
@@ -164,22 +132,21 @@ final class UndoCommand extends ApiCommand {
     }
 
     private UndoSubject subject(Terminal terminal, ClusterConnection api) {
-        if (change != null && to != null) {
-            throw usageError("--change can't be combined with --to");
-        }
+        line.exclude("--change", "--at");
         var history = new HistoryClient(api, terminal);
         Optional<ObjectTarget> target = targets.atMostOne(api);
-        if (change != null) {
-            return UndoSubject.namedChange(change, target, history);
+        if (line.isGiven("--change")) {
+            return UndoSubject.namedChange(line.text("--change"), target, history);
         }
         ObjectTarget object =
                 target.filter(each -> !each.name().isEmpty())
                         .orElseThrow(() ->
-                                usageError("name an object, such as deploy/web, or a --change"));
-        return to == null
+                                new UsageException(
+                                        "name an object, such as deploy/web, or a --change"));
+        return !line.isGiven("--at")
                 ? UndoSubject.lastChange(object, history)
                 : UndoSubject.since(
-                        TypedMoment.name("--to", to, history), object, history, api, terminal);
+                        TypedMoment.name(line, "--at", history), object, history, api, terminal);
     }
 
     /// What the user agrees to. While only the object's version moves, there is no second question.

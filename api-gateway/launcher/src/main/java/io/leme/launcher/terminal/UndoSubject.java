@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// What `leme undo` takes back: one change, or all changes of an object since a moment.
+/// What `leme undo` reverts: one change, or all changes to an object since a given time.
 ///
 /// @param name of the object, such as `deployment.apps/web`
 /// @param change empty for all since a moment
@@ -143,7 +143,8 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
         private Lookup read(Referent referent, UnaryOperator<ApiPath> atMoment) {
             try {
                 return types.ofKind(referent.kind())
-                        .map(type -> atMoment.apply(type.path(referent.namespace(), referent.name())))
+                        .map(type ->
+                                atMoment.apply(type.path(referent.namespace(), referent.name())))
                         .<Lookup>map(path -> new Lookup.Found(api.get(path)))
                         .orElseGet(Lookup.Unknown::new);
             } catch (RefusedRequest refused) {

@@ -32,7 +32,7 @@ public final class ConfiguredGateway implements AutoCloseable {
                                 "--data-dir=" + folder,
                                 "--secure-port=0"));
         all.addAll(List.of(flags));
-        settings = ((GatewaySettings.Request.Start) GatewaySettings.parse(all)).settings();
+        settings = GatewaySettings.of(GatewaySettings.commandLine(all));
         try {
             NamedFiles.check(settings);
             SharedKeys.in(folder.resolve("pki"));

@@ -67,9 +67,9 @@ class FailedUpTest {
         var data = new UpDataDirectory(folder);
         Files.createFile(data.backupMarker());
 
-        var request = (UpSettings.Request.Start) UpSettings.parse(List.of("--data-dir=" + folder));
+        var request = UpSettings.of(UpSettings.commandLine(List.of("--data-dir=" + folder)));
 
-        assertThat(request.settings().api().activity().maintains()).isTrue();
+        assertThat(request.api().activity().maintains()).isTrue();
         try (var _ = FirstStart.in(data)) {
             assertThat(data.backupMarker()).doesNotExist();
         }

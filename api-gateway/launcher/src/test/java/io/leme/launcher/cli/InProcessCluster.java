@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.process.SharedKeys;
 import java.io.ByteArrayOutputStream;
@@ -27,7 +28,7 @@ public final class InProcessCluster implements AutoCloseable {
         all.addAll(List.of(flags));
         SharedKeys.in(data.resolve("pki"));
         var out = new PrintStream(new ByteArrayOutputStream());
-        new UpCommand(out, out, closer::add).run(all);
+        new UpCommand(out, out, closer::add).run(UpSettings.commandLine(all));
         client = closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
     }
 

@@ -3,7 +3,9 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
@@ -74,7 +76,7 @@ class NamedFilesTest {
                 " --token-auth-file=@good.csv"
                         + " --authentication-token-webhook-config-file=@good.yaml";
 
-        assertThatCode(() -> NamedFiles.check(settings(words(ALL_FILES + more))))
+        assertThatCode(() -> NamedFiles.check(GatewaySettings.of(gatewayLine(ALL_FILES + more))))
                 .doesNotThrowAnyException();
     }
 
@@ -99,11 +101,14 @@ class NamedFilesTest {
         String flag = "--token-auth-file=@tokens.csv";
         var gateway = new StandaloneGateway(System.out, System.out);
 
-        assertThat(failure(all -> gateway.start(settings(all)), flag + " --data-dir=@data"))
+        assertThat(
+                        failure(
+                                line -> gateway.start(GatewaySettings.of(line)),
+                                gatewayLine(flag + " --data-dir=@data")))
                 .contains("tokens.csv " + error);
         for (String data : List.of(" --data-dir=@data", " --in-memory")) {
             var up = new UpCommand(System.out, System.out);
-            assertThat(failure(up, flag + data))
+            assertThat(failure(up, UpSettings.commandLine(words(flag + data))))
                     .contains(folder.resolve("tokens.csv") + " " + error);
         }
         assertThat(folder.resolve("data")).doesNotExist();
@@ -126,7 +131,7 @@ class NamedFilesTest {
                 anyName.replace("header-client-ca-file=@ca.crt", "header-client-ca-file=@a.crt");
 
         assertThat(failureOfGateway(anyName)).contains("have a certificate in common");
-        assertThatCode(() -> NamedFiles.check(settings(words(ownAuthority))))
+        assertThatCode(() -> NamedFiles.check(GatewaySettings.of(gatewayLine(ownAuthority))))
                 .doesNotThrowAnyException();
     }
 
@@ -207,26 +212,24 @@ class NamedFilesTest {
     }
 
     private static String failureOfGateway(String flags) {
-        return failure(arguments -> NamedFiles.check(settings(arguments)), flags);
+        return failure(line -> NamedFiles.check(GatewaySettings.of(line)), gatewayLine(flags));
     }
 
-    private static String failure(CommandRunner.Command command, String flags) {
+    private static String failure(CommandRunner.Command command, CommandLine line) {
         var errors = new ByteArrayOutputStream();
         var runner =
-                new CommandRunner("leme", new PrintStream(errors, true, StandardCharsets.UTF_8));
+                new CommandRunner(
+                        System.out, new PrintStream(errors, true, StandardCharsets.UTF_8));
 
-        assertThat(runner.run(command, words(flags))).isEqualTo(1);
+        assertThat(runner.run(command, line)).isEqualTo(1);
 
         String text = errors.toString(StandardCharsets.UTF_8);
         assertThat(text.replace(folder.toString(), "")).hasLineCount(1).doesNotContain(SECRET);
         return text;
     }
 
-    private static GatewaySettings settings(List<String> arguments) {
-        List<String> all =
-                Stream.concat(arguments.stream(), Stream.of("--etcd-servers=https://127.0.0.1:1"))
-                        .toList();
-        return ((GatewaySettings.Request.Start) GatewaySettings.parse(all)).settings();
+    private static CommandLine gatewayLine(String flags) {
+        return GatewaySettings.commandLine(words(flags + " --etcd-servers=https://127.0.0.1:1"));
     }
 
     private static List<String> words(String flags) {

@@ -30,9 +30,9 @@ class SimulationApiTest {
     @ParameterizedTest
     @CsvSource({"--in-memory, false", "--simulation-api, true", "--nodes=0, true"})
     void theGroupIsServedOnlyOnRequest(String flag, boolean served) {
-        var start = (UpSettings.Request.Start) UpSettings.parse(List.of(flag));
+        var start = UpSettings.of(UpSettings.commandLine(List.of(flag)));
 
-        assertThat(start.settings().simulationApi()).isEqualTo(served);
+        assertThat(start.simulationApi()).isEqualTo(served);
     }
 
     @Test

@@ -62,16 +62,16 @@ class StoreRefusalTest {
         stranger =
                 other.identity("gateway", CertificateProfile.client(UpCertificates.GATEWAY_NAME));
         otherAuthority = other.authorityCertificate();
-        var request =
-                UpSettings.parse(
-                        List.of(
-                                "--data-dir=" + temporary.resolve("data"),
-                                "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
-                                "--peer-port=" + FreePorts.take()));
-        if (request instanceof UpSettings.Request.Start(UpSettings settings)) {
-            keys = UpCertificates.prepare(folder, settings.host(), /* hasToken= */ true);
-            store = EmbeddedStore.start(settings, keys, url);
-        }
+        var settings =
+                UpSettings.of(
+                        UpSettings.commandLine(
+                                List.of(
+                                        "--data-dir=" + temporary.resolve("data"),
+                                        "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
+                                        "--peer-port=" + FreePorts.take())));
+
+        keys = UpCertificates.prepare(folder, settings.host(), /* hasToken= */ true);
+        store = EmbeddedStore.start(settings, keys, url);
     }
 
     @AfterAll

@@ -3,18 +3,19 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.cli.StoreCommands;
 import io.leme.fixtures.Eventually;
 import io.leme.launcher.process.RawClient;
 import io.leme.store.archive.bucket.FolderBucket;
 import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Pieces;
-import io.leme.store.cli.OfflineCommandRunner;
-import io.leme.store.cli.snapshot.RestoreCommand;
+import io.leme.store.cli.snapshot.SnapshotCommands;
 import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +39,11 @@ final class UpFromArchiveTest {
 
         DurableFiles.deleteTree(data.resolve("store"));
         String[] words = {"--archive=" + archive, at, "--up-data-dir=" + data};
-        assertThat(OfflineCommandRunner.run(new RestoreCommand(), words)).isZero();
+        assertThat(
+                        SnapshotCommands.run(
+                                StoreCommands.SNAPSHOT,
+                                Stream.concat(Stream.of("restore"), Stream.of(words)).toList()))
+                .isZero();
         try (var restored = new InProcessCluster(data)) {
             create(restored.client(), "afterwards");
             assertThat(list(restored.client()))

@@ -3,7 +3,7 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.server.GatewayServer;
-import io.leme.store.cli.MemoryDirectory;
+import io.leme.store.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

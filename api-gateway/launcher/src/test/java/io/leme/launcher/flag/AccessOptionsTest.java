@@ -50,11 +50,12 @@ class AccessOptionsTest {
     private ApiSettings parse(String first, String second) throws IOException {
         String file = Files.writeString(folder.resolve("file"), "").toString();
         var request =
-                GatewaySettings.parse(
-                        List.of(
-                                "--etcd-servers=http://127.0.0.1:1",
-                                first.replace("@", file),
-                                second));
-        return ((GatewaySettings.Request.Start) request).settings().api();
+                GatewaySettings.of(
+                        GatewaySettings.commandLine(
+                                List.of(
+                                        "--etcd-servers=http://127.0.0.1:1",
+                                        first.replace("@", file),
+                                        second)));
+        return request.api();
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
-import io.leme.launcher.flag.option.FlagChecks;
-import io.leme.launcher.flag.option.OptionValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,20 +49,17 @@ class AdmissionPluginsPageTest {
     @Test
     void theFlagsReachTheSettings(@TempDir Path folder) throws IOException {
         Path file = Files.createFile(folder.resolve("admission.yaml"));
-        List<String> problems = new ArrayList<>();
-        var values =
-                OptionValues.parse(
-                        AdmissionOptions.ALL,
+        var line =
+                GatewaySettings.commandLine(
                         List.of(
                                 "--admission-control-config-file=" + file,
-                                "--default-unreachable-toleration-seconds=40"),
-                        problems);
+                                "--default-unreachable-toleration-seconds=40"));
 
-        assertThat(AdmissionOptions.settings(values, new FlagChecks(problems), new ArrayList<>()))
+        assertThat(ApiOptions.settings(line).admission())
                 .isEqualTo(
                         new AdmissionSettings(
                                 BuiltInPlugin.STANDARD, true, Optional.of(file), 300, 40));
-        assertThat(problems).isEmpty();
+        assertThat(line.problems()).isEmpty();
     }
 
     private static int chosen(List<String> enabled, List<String> disabled) {

@@ -102,6 +102,6 @@ class AuditOptionsTest {
 
     private static GatewaySettings parse(String flags) {
         List<String> arguments = List.of(("--etcd-servers=http://127.0.0.1:1 " + flags).split(" "));
-        return ((GatewaySettings.Request.Start) GatewaySettings.parse(arguments)).settings();
+        return GatewaySettings.of(GatewaySettings.commandLine(arguments));
     }
 }

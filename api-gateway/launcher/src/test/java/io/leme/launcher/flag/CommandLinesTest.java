@@ -3,6 +3,9 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.GatewayCommands;
+import io.leme.common.cli.UsageException;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
@@ -43,7 +46,7 @@ class CommandLinesTest {
                                 "--tls-cert-file=" + directory,
                                 "--controllers=*,-gc"))
                 .isInstanceOfSatisfying(
-                        CommandLineException.class,
+                        UsageException.class,
                         wrong ->
                                 assertThat(wrong.problems())
                                         .containsExactly(
@@ -62,8 +65,8 @@ class CommandLinesTest {
                                                 "--controllers: there is no controller -gc"));
         assertThatThrownBy(() -> gateway()).hasMessage("--etcd-servers is needed");
         assertThatThrownBy(() -> gateway(STORE, "--prot=1", "now"))
-                .hasMessageContaining("unknown option or word: --prot=1")
-                .hasMessageContaining("unknown option or word: now");
+                .hasMessageContaining("unknown flag --prot")
+                .hasMessageContaining("'now' is not a valid flag");
     }
 
     @Test
@@ -105,52 +108,53 @@ class CommandLinesTest {
 
     @Test
     void helpIsPrintedWhateverElseIsAsked() {
-        for (String text :
+        for (CommandLine line :
                 List.of(
-                        ((GatewaySettings.Request.Print)
-                                        GatewaySettings.parse(List.of("--port=x", "--help")))
-                                .text(),
-                        ((UpSettings.Request.Print) UpSettings.parse(List.of("-h"))).text(),
-                        ((EnvSettings.Request.Print) EnvSettings.parse(List.of("-h"))).text())) {
-            assertThat(text).startsWith("Usage: leme ").contains("--help");
+                        GatewaySettings.commandLine(List.of("--port=x", "--help")),
+                        UpSettings.commandLine(List.of("-h")),
+                        env("-h"))) {
+            assertThat(line.help("leme").orElseThrow())
+                    .startsWith("Usage: leme ")
+                    .contains("--data-dir");
         }
     }
 
     @Test
     void everythingOfUpIsInOneDirectory() {
-        var start = (UpSettings.Request.Start) UpSettings.parse(List.of("--data-dir=/a/b/../c"));
-        var other = (UpSettings.Request.Start) UpSettings.parse(List.of());
+        var start = UpSettings.of(UpSettings.commandLine(List.of("--data-dir=/a/b/../c")));
+        var other = UpSettings.of(UpSettings.commandLine(List.of()));
 
-        assertThat(start.settings().data().store()).isEqualTo(Path.of("/a/c/store"));
-        assertThat(start.settings().dataDirectoryGiven()).isTrue();
-        assertThat(other.settings().dataDirectoryGiven()).isFalse();
-        assertThat(other.settings().data())
-                .isEqualTo(
-                        ((EnvSettings.Request.Start) EnvSettings.parse(List.of()))
-                                .settings()
-                                .data());
-        assertThatThrownBy(() -> UpSettings.parse(List.of("--client-port=-1")))
+        assertThat(start.data().store()).isEqualTo(Path.of("/a/c/store"));
+        assertThat(start.dataDirectoryGiven()).isTrue();
+        assertThat(other.dataDirectoryGiven()).isFalse();
+        assertThat(other.data()).isEqualTo(UpDataDirectory.of(env()));
+        assertThatThrownBy(() -> UpSettings.of(UpSettings.commandLine(List.of("--client-port=-1"))))
                 .hasMessage("--client-port: -1 is not a port");
-        assertThatThrownBy(() -> EnvSettings.parse(List.of("x")))
-                .hasMessage("unknown option or word: x");
+        assertThatThrownBy(() -> env("x").check()).hasMessage("'x' is not a valid flag");
     }
 
     @Test
     void aServerForTestsHasNoDirectoryOfItsOwn() {
         var start =
-                (UpSettings.Request.Start)
-                        UpSettings.parse(List.of("--in-memory", "--exit-on-stdin-close=false"));
+                UpSettings.of(
+                        UpSettings.commandLine(
+                                List.of("--in-memory", "--exit-on-stdin-close=false")));
 
-        assertThat(start.settings().inMemory()).isTrue();
-        assertThat(start.settings().exitsWithInput()).isFalse();
-        assertThatThrownBy(() -> UpSettings.parse(List.of("--in-memory", "--data-dir=a")))
+        assertThat(start.inMemory()).isTrue();
+        assertThat(start.exitsWithInput()).isFalse();
+        assertThatThrownBy(() ->
+                        UpSettings.of(
+                                UpSettings.commandLine(List.of("--in-memory", "--data-dir=a"))))
                 .hasMessage("--in-memory and --data-dir exclude each other");
-        assertThatThrownBy(() -> UpSettings.parse(List.of("--in-memory=yes")))
+        assertThatThrownBy(() -> UpSettings.of(UpSettings.commandLine(List.of("--in-memory=yes"))))
                 .hasMessage("--in-memory: yes is neither true nor false");
     }
 
+    private static CommandLine env(String... arguments) {
+        return CommandLine.parse(GatewayCommands.ENV, List.of(arguments));
+    }
+
     private static GatewaySettings gateway(String... arguments) {
-        return ((GatewaySettings.Request.Start) GatewaySettings.parse(List.of(arguments)))
-                .settings();
+        return GatewaySettings.of(GatewaySettings.commandLine(List.of(arguments)));
     }
 }

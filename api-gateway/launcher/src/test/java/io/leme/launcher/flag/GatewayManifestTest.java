@@ -43,9 +43,9 @@ class GatewayManifestTest {
         }
 
         assertThat(arguments).first().isEqualTo("gateway");
-        var request = GatewaySettings.parse(arguments.subList(1, arguments.size()));
-
-        GatewaySettings settings = ((GatewaySettings.Request.Start) request).settings();
+        GatewaySettings settings =
+                GatewaySettings.of(
+                        GatewaySettings.commandLine(arguments.subList(1, arguments.size())));
         assertThat(settings.notices()).isEmpty();
         assertThat(settings.store().endpoints()).hasSize(3);
         assertThat(settings.store().identity()).isPresent();
@@ -57,8 +57,9 @@ class GatewayManifestTest {
     /// A gateway that is killed loses the audit events that it has not yet sent.
     @Test
     void kubernetesAndSystemdWaitForTheLongestStop() throws IOException {
-        var request = GatewaySettings.parse(List.of("--etcd-servers=http://127.0.0.1:1"));
-        GatewaySettings settings = ((GatewaySettings.Request.Start) request).settings();
+        GatewaySettings settings =
+                GatewaySettings.of(
+                        GatewaySettings.commandLine(List.of("--etcd-servers=http://127.0.0.1:1")));
         long longest =
                 settings.serving().shutdown().longest().plus(ShutdownTimeout.LIMIT).toSeconds();
 

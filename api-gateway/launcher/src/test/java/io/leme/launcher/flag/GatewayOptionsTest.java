@@ -3,6 +3,7 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.cli.UsageException;
 import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuthorizationMode;
@@ -95,12 +96,12 @@ class GatewayOptionsTest {
                 "--storage-media-type=application/yaml | application/yaml is neither",
                 "--event-ttl=-1s | --event-ttl",
                 "--profiling=maybe | --profiling: maybe is neither true nor false",
-                "--unknown=1 | unknown option or word: --unknown=1",
+                "--unknown=1 | unknown flag --unknown",
                 "--data-dir | --data-dir needs a value"
             })
     void aWrongValueIsRefusedWithItsFlag(String flag, String text) {
         assertThatThrownBy(() -> gateway(STORE, flag))
-                .isInstanceOf(CommandLineException.class)
+                .isInstanceOf(UsageException.class)
                 .hasMessageContaining(text);
     }
 
@@ -218,7 +219,7 @@ class GatewayOptionsTest {
                         "--oidc-required-claim=a")) {
             assertThatThrownBy(() -> gateway(STORE, issuer, client, wrong))
                     .as(wrong)
-                    .isInstanceOf(CommandLineException.class);
+                    .isInstanceOf(UsageException.class);
         }
     }
 
@@ -256,7 +257,7 @@ class GatewayOptionsTest {
     }
 
     private static ApiSettings upApi(String... flags) {
-        return ((UpSettings.Request.Start) UpSettings.parse(List.of(flags))).settings().api();
+        return UpSettings.of(UpSettings.commandLine(List.of(flags))).api();
     }
 
     @Test
@@ -337,7 +338,7 @@ class GatewayOptionsTest {
     @Test
     void aSwitchTakesNoWordAfterIt() {
         assertThatThrownBy(() -> gateway(STORE, "--allow-privileged", "false"))
-                .hasMessage("unknown option or word: false");
+                .hasMessage("'false' is not a valid flag");
     }
 
     @Test
@@ -383,7 +384,6 @@ class GatewayOptionsTest {
     }
 
     private static GatewaySettings gateway(String... arguments) {
-        return ((GatewaySettings.Request.Start) GatewaySettings.parse(List.of(arguments)))
-                .settings();
+        return GatewaySettings.of(GatewaySettings.commandLine(List.of(arguments)));
     }
 }

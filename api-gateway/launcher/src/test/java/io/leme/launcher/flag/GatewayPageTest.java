@@ -2,9 +2,10 @@ package io.leme.launcher.flag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.launcher.flag.option.Option;
-import io.leme.launcher.flag.option.UnsupportedOption;
-import io.leme.launcher.flag.option.UnsupportedOption.Treatment;
+import io.leme.common.cli.FlagSpec;
+import io.leme.common.cli.GatewayCommands;
+import io.leme.launcher.flag.UnsupportedOptions.Treatment;
+import io.leme.launcher.flag.UnsupportedOptions.UnsupportedOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The tables of options in `docs/gateway/flags.md`. `-Dleme.page.write=true` writes them.
@@ -25,7 +27,7 @@ class GatewayPageTest {
     void everyOptionIsOnThePage() throws IOException {
         requireTable(
                 "| flag of the gateway | default | meaning |",
-                GatewayOptions.ALL.stream().map(GatewayPageTest::row).toList());
+                GatewayCommands.GATEWAY.flags().stream().map(GatewayPageTest::row).toList());
         requireTable("| no effect | because |", rows(Treatment.IGNORE));
         requireTable("| refused | because |", rows(Treatment.REFUSE));
     }
@@ -39,18 +41,18 @@ class GatewayPageTest {
             assertThat(new String(names.readAllBytes(), StandardCharsets.UTF_8).lines())
                     .hasSizeGreaterThan(100)
                     .allMatch(name ->
-                            GatewayOptions.ALL.stream()
-                                            .anyMatch(option -> option.isNamed("--" + name))
+                            GatewayCommands.GATEWAY.flags().stream()
+                                            .anyMatch(
+                                                    option -> option.names().contains("--" + name))
                                     ^ others.find("--" + name).isPresent());
         }
     }
 
-    private static String row(Option option) {
-        String other = option.otherName().isEmpty() ? "" : ", `" + option.otherName() + "`";
-        String value = option.isSwitch() ? "" : " " + option.valueName();
+    private static String row(FlagSpec option) {
         String initial = option.defaultValue().isEmpty() ? "" : "`" + option.defaultValue() + "`";
-        return "| `%s%s`%s | %s | %s |"
-                .formatted(option.name(), value, other, initial, option.help());
+        return Stream.of("`" + option.usage() + "`", initial, option.help())
+                .map(cell -> cell.replace("|", "\\|"))
+                .collect(Collectors.joining(" | ", "| ", " |"));
     }
 
     private static List<String> rows(Treatment treatment) {

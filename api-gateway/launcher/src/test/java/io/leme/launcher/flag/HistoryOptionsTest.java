@@ -46,9 +46,6 @@ class HistoryOptionsTest {
     }
 
     private static HistoryRetention ofUp(String flag) {
-        return ((UpSettings.Request.Start) UpSettings.parse(List.of(flag)))
-                .settings()
-                .gateway()
-                .history();
+        return UpSettings.of(UpSettings.commandLine(List.of(flag))).gateway().history();
     }
 }

@@ -3,11 +3,8 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.config.ServiceSettings;
-import io.leme.launcher.flag.option.FlagChecks;
-import io.leme.launcher.flag.option.OptionValues;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,19 +82,20 @@ class ServiceOptionsTest {
     }
 
     private void override(String overrides) {
-        var values =
-                OptionValues.parse(
-                        Stream.concat(StoreOptions.ALL.stream(), EncryptionOptions.ALL.stream())
-                                .toList(),
+        var line =
+                GatewaySettings.commandLine(
                         List.of(
                                 "--etcd-servers=http://a:1",
-                                "--etcd-servers-overrides=" + overrides),
-                        problems);
-        var _ = StoreOptions.storage(values, new FlagChecks(problems), notices);
+                                "--etcd-servers-overrides=" + overrides));
+        var _ = StoreOptions.storage(line);
+        problems.addAll(line.problems());
     }
 
     private ServiceSettings settings(String... flags) {
-        var values = OptionValues.parse(ServiceOptions.ALL, List.of(flags), problems);
-        return ServiceOptions.settings(values, new FlagChecks(problems), notices);
+        var line = GatewaySettings.commandLine(List.of(flags));
+        ServiceSettings settings = ServiceOptions.settings(line);
+        problems.addAll(line.problems());
+        notices.addAll(line.warnings());
+        return settings;
     }
 }

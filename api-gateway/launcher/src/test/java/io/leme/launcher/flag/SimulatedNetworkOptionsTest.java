@@ -39,7 +39,7 @@ class SimulatedNetworkOptionsTest {
     }
 
     private static NetworkSettings network(String line) {
-        var start = (UpSettings.Request.Start) UpSettings.parse(List.of(line.split(" ")));
-        return start.settings().cluster().orElseThrow().network();
+        var start = UpSettings.of(UpSettings.commandLine(List.of(line.split(" "))));
+        return start.cluster().orElseThrow().network();
     }
 }

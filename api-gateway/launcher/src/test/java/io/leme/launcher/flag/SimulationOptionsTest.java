@@ -36,6 +36,6 @@ class SimulationOptionsTest {
     }
 
     private static Optional<SimulationSettings> cluster(String... words) {
-        return ((UpSettings.Request.Start) UpSettings.parse(List.of(words))).settings().cluster();
+        return UpSettings.of(UpSettings.commandLine(List.of(words))).cluster();
     }
 }

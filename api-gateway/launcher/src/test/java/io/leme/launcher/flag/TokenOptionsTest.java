@@ -41,6 +41,6 @@ class TokenOptionsTest {
     private static GatewaySettings parse(String... flags) {
         List<String> arguments = new ArrayList<>(List.of(flags));
         arguments.add("--etcd-servers=http://127.0.0.1:1");
-        return ((GatewaySettings.Request.Start) GatewaySettings.parse(arguments)).settings();
+        return GatewaySettings.of(GatewaySettings.commandLine(arguments));
     }
 }

@@ -59,8 +59,8 @@ class AccessFlagsTest {
                         "--authentication-token-webhook-config-file=" + kubeconfig,
                         "--authorization-mode=Node,Webhook,RBAC",
                         "--authorization-webhook-config-file=" + kubeconfig);
-        var request = (GatewaySettings.Request.Start) GatewaySettings.parse(flags);
-        gateway = TestGateway.start(folder, 0, request.settings().api());
+        var request = GatewaySettings.of(GatewaySettings.commandLine(flags));
+        gateway = TestGateway.start(folder, 0, request.api());
         client =
                 HttpClient.newBuilder()
                         .sslContext(

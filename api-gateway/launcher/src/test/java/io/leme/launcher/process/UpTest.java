@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.GatewayCommands;
 import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.NotifySocket;
 import io.leme.fixtures.Programs;
@@ -12,6 +14,7 @@ import io.leme.launcher.LemeMain;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
 import io.leme.launcher.cli.UpCommand;
+import io.leme.launcher.flag.UpSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -97,18 +100,19 @@ class UpTest {
     @Test
     void everythingWrongIsSaidAtOnce() {
         int code =
-                new CommandRunner("leme up", out)
+                new CommandRunner(out, out)
                         .run(
                                 new UpCommand(out, out),
-                                List.of("--colour=red", "--client-port=70000", "now"));
+                                UpSettings.commandLine(
+                                        List.of("--colour=red", "--client-port=70000", "now")));
 
         assertThat(code).isEqualTo(2);
         assertThat(printed.toString(UTF_8))
                 .isEqualTo(
                         """
                         leme up: 3 problems:
-                          - unknown option or word: --colour=red
-                          - unknown option or word: now
+                          - unknown flag --colour
+                          - 'now' is not a valid flag
                           - --client-port: 70000 is not a port
                         Try: leme up --help
                         """);
@@ -141,8 +145,10 @@ class UpTest {
     }
 
     private int runEnv() {
-        return new CommandRunner("leme env", out)
-                .run(new EnvCommand(out), List.of("--data-dir=" + data()));
+        return new CommandRunner(out, out)
+                .run(
+                        new EnvCommand(out),
+                        CommandLine.parse(GatewayCommands.ENV, List.of("--data-dir=" + data())));
     }
 
     private Map<String, String> env() {

@@ -3,6 +3,8 @@ package io.leme.launcher.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.cli.ClientCommands;
+import io.leme.common.cli.CommandLine;
 import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Output;
@@ -21,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /// Which server and namespace a command takes. No request is sent.
 class KubeconfigChoiceTest {
@@ -99,9 +100,8 @@ class KubeconfigChoiceTest {
         var terminal =
                 new Terminal(
                         nowhere, nowhere, Optional.empty(), environment, folder, Clock.systemUTC());
-        try (var api =
-                CommandLine.populateCommand(new ClusterOptions(), flags)
-                        .connect(terminal, "test")) {
+        var line = CommandLine.parse(ClientCommands.ALL.getFirst(), List.of(flags)).check();
+        try (var api = new ClusterOptions(line).connect(terminal)) {
             return api.server() + " in " + api.namespace();
         }
     }

@@ -13,7 +13,9 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -157,7 +159,11 @@ public final class CommandLine {
         return parsed.problems;
     }
 
-    /// Lines for the log, which callers add.
+    /// Records a line for the log.
+    public void warn(String text) {
+        warnings.add(text);
+    }
+
     public List<String> warnings() {
         return warnings;
     }
@@ -184,13 +190,17 @@ public final class CommandLine {
         return List.copyOf(parsed.operands);
     }
 
-    /// @throws IllegalStateException unless the command has a flag with this canonical name
-    public FlagSpec flag(String name) {
+    /// Whether the command has a flag with this canonical name.
+    public boolean declares(String name) {
         FlagSpec flag = parsed.flags.get(name);
-        if (flag == null || !flag.name().equals(name)) {
+        return flag != null && flag.name().equals(name);
+    }
+
+    public FlagSpec flag(String name) {
+        if (!declares(name)) {
             throw new IllegalStateException(name("leme") + " does not declare " + name);
         }
-        return flag;
+        return Objects.requireNonNull(parsed.flags.get(name));
     }
 
     /// The canonical names of the flags that were given.
@@ -222,6 +232,14 @@ public final class CommandLine {
     /// The value, unless it is empty.
     public Optional<String> optional(String flag) {
         return Optional.of(text(flag)).filter(value -> !value.isEmpty());
+    }
+
+    /// The value if the flag is given, or else that of the variable with its name after `prefix`.
+    public Optional<String> orVariable(
+            String flag, String prefix, Map<String, String> environment) {
+        String variable = environment.get(prefix + flag.substring(2).toUpperCase(Locale.ROOT));
+        return Optional.ofNullable(isGiven(flag) ? text(flag) : variable)
+                .filter(value -> !value.isEmpty());
     }
 
     public Optional<Path> path(String flag) {

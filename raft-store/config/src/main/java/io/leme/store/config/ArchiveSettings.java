@@ -1,8 +1,5 @@
 package io.leme.store.config;
 
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagValues;
-import io.leme.store.config.flag.GoSyntax;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,26 +15,26 @@ public record ArchiveSettings(
 
     /// Empty without a URL.
     static Optional<ArchiveSettings> of(FlagValues values) {
-        if (values.given(Flag.ARCHIVE_URL).isEmpty()) {
-            for (Flag flag :
+        if (values.given("--archive-url").isEmpty()) {
+            for (String flag :
                     List.of(
-                            Flag.ARCHIVE_RETENTION,
-                            Flag.ARCHIVE_BASE_INTERVAL,
-                            Flag.ARCHIVE_KEY_FILE)) {
+                            "--archive-retention",
+                            "--archive-base-interval",
+                            "--archive-key-file")) {
                 values.warnNoEffect(flag, "there is no --archive-url");
             }
             return Optional.empty();
         }
         return Optional.of(
                 new ArchiveSettings(
-                        values.text(Flag.ARCHIVE_URL),
-                        duration(values, Flag.ARCHIVE_RETENTION, Duration.ZERO),
-                        duration(values, Flag.ARCHIVE_BASE_INTERVAL, SHORTEST_INTERVAL),
-                        values.path(Flag.ARCHIVE_KEY_FILE)));
+                        values.text("--archive-url"),
+                        duration(values, "--archive-retention", Duration.ZERO),
+                        duration(values, "--archive-base-interval", SHORTEST_INTERVAL),
+                        values.path("--archive-key-file")));
     }
 
     /// Go's durations have no days.
-    private static Duration duration(FlagValues values, Flag flag, Duration least) {
+    private static Duration duration(FlagValues values, String flag, Duration least) {
         String text = values.text(flag);
         Optional<Duration> duration =
                 text.matches("\\d{1,5}d")

@@ -11,7 +11,7 @@ public sealed interface AutoCompaction {
     record Periodic(Duration retention) implements AutoCompaction {
         public Periodic {
             if (!retention.isPositive()) {
-                throw new IllegalArgumentException("a retention is longer than " + retention);
+                throw new IllegalArgumentException("the retention must be positive: " + retention);
             }
         }
     }
@@ -20,7 +20,7 @@ public sealed interface AutoCompaction {
     record ByRevision(long retention) implements AutoCompaction {
         public ByRevision {
             if (retention < 1) {
-                throw new IllegalArgumentException("a retention is more than " + retention);
+                throw new IllegalArgumentException("the retention must be positive: " + retention);
             }
         }
     }

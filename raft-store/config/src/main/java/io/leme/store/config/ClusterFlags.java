@@ -1,10 +1,5 @@
 package io.leme.store.config;
 
-import static io.leme.store.config.flag.Flag.INITIAL_ADVERTISE_PEER_URLS;
-import static io.leme.store.config.flag.Flag.INITIAL_CLUSTER;
-
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagValues;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +9,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Parses the flags for the initial members, and for what all members have in common.
-final class ClusterFlags {
+///
+/// @param firstStart false if the data directory has the identity of the member, so that the flags
+///   for it need not be valid, as in etcd
+record ClusterFlags(FlagValues values, String name, boolean firstStart) {
     private static final int LONGEST_ELECTION_TIMEOUT_MS = 50_000;
 
     /// Leaves room for the overhead of a message, whose size has to fit an int.
@@ -23,23 +21,11 @@ final class ClusterFlags {
     /// etcd treats this value of `--initial-cluster` as none, whatever the name of the member is.
     private static final String DEFAULT_CLUSTER = "default=http://localhost:2380";
 
-    private final FlagValues values;
-    private final String name;
-    private final boolean firstStart;
-
-    /// @param firstStart false if the data directory has the identity of the member, so that the
-    ///   flags for it need not be valid, as in etcd
-    ClusterFlags(FlagValues values, String name, boolean firstStart) {
-        this.values = values;
-        this.name = name;
-        this.firstStart = firstStart;
-    }
-
     /// The peer URLs of the initial members by their names. Without `--initial-cluster`, the
     /// cluster has this member only, until others are discovered.
     Map<String, List<URI>> members() {
         Optional<String> given =
-                values.given(INITIAL_CLUSTER)
+                values.given("--initial-cluster")
                         .filter(text -> !text.equals(DEFAULT_CLUSTER))
                         .filter(text -> !FlagValues.words(text).isEmpty());
         long kinds = DiscoveryFlags.KINDS.stream().flatMap(f -> values.given(f).stream()).count();
@@ -92,30 +78,30 @@ final class ClusterFlags {
     }
 
     private boolean advertisesNone() {
-        return values.text(INITIAL_ADVERTISE_PEER_URLS)
-                        .equals(INITIAL_ADVERTISE_PEER_URLS.defaultValue())
-                && values.text(Flag.LISTEN_PEER_URLS).contains("//0.0.0.0:");
+        return values.text("--initial-advertise-peer-urls")
+                        .equals(values.defaultOf("--initial-advertise-peer-urls"))
+                && values.text("--listen-peer-urls").contains("//0.0.0.0:");
     }
 
     private List<URI> advertised() {
-        return new UrlFlags(values).list(INITIAL_ADVERTISE_PEER_URLS);
+        return new UrlFlags(values).list("--initial-advertise-peer-urls");
     }
 
     boolean isExisting() {
-        String state = values.text(Flag.INITIAL_CLUSTER_STATE);
+        String state = values.text("--initial-cluster-state");
         if (!state.equals("new") && !state.equals("existing")) {
-            values.problem(Flag.INITIAL_CLUSTER_STATE, "is neither 'new' nor 'existing'");
+            values.problem("--initial-cluster-state", "is neither 'new' nor 'existing'");
         }
         return state.equals("existing");
     }
 
     /// Empty if the members are unusable, which has been reported as a problem.
     Optional<ClusterSettings> settings(Map<String, List<URI>> members, String token) {
-        int heartbeat = values.positive(Flag.HEARTBEAT_INTERVAL);
-        int election = values.positive(Flag.ELECTION_TIMEOUT);
+        int heartbeat = values.positive("--heartbeat-interval");
+        int election = values.positive("--election-timeout");
         checkTiming(heartbeat, election);
-        int maxTxnOps = values.natural(Flag.MAX_TXN_OPS);
-        int maxRequestBytes = values.naturalOrDefault(Flag.MAX_REQUEST_BYTES);
+        int maxTxnOps = values.natural("--max-txn-ops");
+        int maxRequestBytes = values.naturalOrDefault("--max-request-bytes");
         if (members.isEmpty() || members.containsValue(List.of())) {
             return Optional.empty();
         }

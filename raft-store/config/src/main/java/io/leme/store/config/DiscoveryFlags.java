@@ -3,8 +3,6 @@ package io.leme.store.config;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.DiscoverySettings.Tls;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagValues;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -12,91 +10,85 @@ import java.util.List;
 import java.util.Optional;
 
 /// Parses the flags for the discovery of the initial members.
-final class DiscoveryFlags {
+record DiscoveryFlags(FlagValues values) {
     /// Each of these selects a kind of discovery.
-    static final List<Flag> KINDS =
-            List.of(Flag.DISCOVERY_SRV, Flag.DISCOVERY, Flag.DISCOVERY_ENDPOINTS);
-
-    private final FlagValues values;
-
-    DiscoveryFlags(FlagValues values) {
-        this.values = values;
-    }
+    static final List<String> KINDS =
+            List.of("--discovery-srv", "--discovery", "--discovery-endpoints");
 
     Optional<DiscoverySettings> settings() {
-        if (isGiven(Flag.DISCOVERY_TOKEN) != isGiven(Flag.DISCOVERY_ENDPOINTS)) {
+        if (isGiven("--discovery-token") != isGiven("--discovery-endpoints")) {
             values.problem("both --discovery-token and --discovery-endpoints must be set");
         }
-        if (isGiven(Flag.DISCOVERY_SRV)) {
-            String name = values.text(Flag.DISCOVERY_SRV_NAME);
+        if (isGiven("--discovery-srv")) {
+            String name = values.text("--discovery-srv-name");
             return Optional.of(
                     new DiscoverySettings.Dns(
-                            values.text(Flag.DISCOVERY_SRV), name.isEmpty() ? "" : "-" + name));
+                            values.text("--discovery-srv"), name.isEmpty() ? "" : "-" + name));
         }
-        if (isGiven(Flag.DISCOVERY_ENDPOINTS)) {
+        if (isGiven("--discovery-endpoints")) {
             return Optional.of(v3());
         }
-        return url(Flag.DISCOVERY)
-                .map(url -> new DiscoverySettings.V2(url, url(Flag.DISCOVERY_PROXY), timeout()));
+        return url("--discovery")
+                .map(url -> new DiscoverySettings.V2(url, url("--discovery-proxy"), timeout()));
     }
 
     /// The token from which ids are computed. That of a discovery service comes first, as in etcd.
     String token() {
-        return values.given(Flag.DISCOVERY)
-                .or(() -> values.given(Flag.DISCOVERY_TOKEN))
-                .orElse(values.exact(Flag.INITIAL_CLUSTER_TOKEN));
+        return values.given("--discovery")
+                .or(() -> values.given("--discovery-token"))
+                .orElse(values.exact("--initial-cluster-token"));
     }
 
     /// An endpoint without a scheme has TLS if any flag asks for it.
     private DiscoverySettings v3() {
-        if (isGiven(Flag.DISCOVERY_CERT) != isGiven(Flag.DISCOVERY_KEY)) {
+        if (isGiven("--discovery-cert") != isGiven("--discovery-key")) {
             values.problem("--discovery-cert and --discovery-key need each other");
         }
         Tls tls =
                 new Tls(
-                        values.path(Flag.DISCOVERY_CACERT),
+                        values.path("--discovery-cacert"),
                         KeyFiles.of(
-                                values.path(Flag.DISCOVERY_CERT), values.path(Flag.DISCOVERY_KEY)),
-                        !values.isOn(Flag.DISCOVERY_INSECURE_SKIP_TLS_VERIFY));
+                                values.path("--discovery-cert"), values.path("--discovery-key")),
+                        !values.isOn("--discovery-insecure-skip-tls-verify"));
         boolean secure =
-                !values.isOn(Flag.DISCOVERY_INSECURE_TRANSPORT)
+                !values.isOn("--discovery-insecure-transport")
                         || !tls.equals(new Tls(Optional.empty(), Optional.empty(), true));
         String scheme = secure ? "https://" : "http://";
         List<URI> endpoints =
-                values.list(Flag.DISCOVERY_ENDPOINTS).stream()
+                values.list("--discovery-endpoints").stream()
                         .map(text -> text.contains("://") ? text : scheme + text)
-                        .flatMap(text -> url(Flag.DISCOVERY_ENDPOINTS, text).stream())
+                        .flatMap(text -> url("--discovery-endpoints", text).stream())
                         .toList();
         if (endpoints.isEmpty() || endpoints.stream().anyMatch(u -> new SocketUrl(u).port() < 0)) {
-            values.problem(Flag.DISCOVERY_ENDPOINTS, "is not a list of host:port");
+            values.problem("--discovery-endpoints", "is not a list of host:port");
         }
         return new DiscoverySettings.V3(
-                endpoints, values.text(Flag.DISCOVERY_TOKEN), tls, login(), timeout());
+                endpoints, values.text("--discovery-token"), tls, login(), timeout());
     }
 
     /// The password may follow the name after a colon, as for etcdctl.
     private Optional<Login> login() {
-        return values.given(Flag.DISCOVERY_USER)
+        return values.given("--discovery-user")
                 .map(user -> {
                     String[] parts = user.split(":", 2);
-                    return isGiven(Flag.DISCOVERY_PASSWORD) || parts.length == 1
-                            ? new Login(user, values.exact(Flag.DISCOVERY_PASSWORD))
+                    return isGiven("--discovery-password") || parts.length == 1
+                            ? new Login(user, values.exact("--discovery-password"))
                             : new Login(parts[0], parts[1]);
                 });
     }
 
     private Duration timeout() {
-        return values.durationOrDefault(Flag.DISCOVERY_DIAL_TIMEOUT)
-                .plus(values.durationOrDefault(Flag.DISCOVERY_REQUEST_TIMEOUT));
+        return values.durationOrDefault("--discovery-dial-timeout")
+                .plus(values.durationOrDefault("--discovery-request-timeout"));
     }
 
-    private Optional<URI> url(Flag flag) {
+    private Optional<URI> url(String flag) {
         return values.given(flag)
                 .map(String::strip)
                 .flatMap(text -> url(flag, text.contains("://") ? text : "http://" + text));
     }
 
-    private Optional<URI> url(Flag flag, String text) {
+    private Optional<URI> url(String flag, String text) {
         try {
             SocketUrl url = new SocketUrl(new URI(text));
             if (url.scheme().matches("https?") && !url.host().isEmpty()) {
@@ -109,7 +101,7 @@ final class DiscoveryFlags {
         return Optional.empty();
     }
 
-    private boolean isGiven(Flag flag) {
+    private boolean isGiven(String flag) {
         return values.given(flag).isPresent();
     }
 }

@@ -1,7 +1,5 @@
 package io.leme.store.config;
 
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagValues;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +44,7 @@ public record LogOutputs(
         boolean error = false;
         boolean output = false;
         List<Path> files = new ArrayList<>();
-        for (String target : values.list(Flag.LOG_OUTPUTS)) {
+        for (String target : values.list("--log-outputs")) {
             switch (target) {
                 case "default", "stderr", "/dev/stderr", "systemd/journal" -> error = true;
                 case "stdout", "/dev/stdout" -> output = true;
@@ -54,15 +52,15 @@ public record LogOutputs(
             }
         }
         if (files.isEmpty()) {
-            values.warnNoEffect(Flag.ENABLE_LOG_ROTATION, "--log-outputs names no file");
+            values.warnNoEffect("--enable-log-rotation", "--log-outputs names no file");
         }
-        boolean rotates = values.isOn(Flag.ENABLE_LOG_ROTATION) && !files.isEmpty();
+        boolean rotates = values.isOn("--enable-log-rotation") && !files.isEmpty();
         return new LogOutputs(error, output, files, rotates ? rotation(values) : Optional.empty());
     }
 
     private static Optional<Rotation> rotation(FlagValues values) {
         try {
-            Map<String, Object> fields = fields(values.text(Flag.LOG_ROTATION_CONFIG_JSON));
+            Map<String, Object> fields = fields(values.text("--log-rotation-config-json"));
             int megabytes = natural(fields, "maxsize");
             return Optional.of(
                     new Rotation(
@@ -73,8 +71,8 @@ public record LogOutputs(
                             (Boolean) fields.getOrDefault("compress", false)));
         } catch (YAMLException | ClassCastException malformed) {
             values.problem(
-                    Flag.LOG_ROTATION_CONFIG_JSON,
-                    "is not JSON such as " + Flag.LOG_ROTATION_CONFIG_JSON.defaultValue());
+                    "--log-rotation-config-json",
+                    "is not JSON such as " + values.defaultOf("--log-rotation-config-json"));
             return Optional.empty();
         }
     }

@@ -191,7 +191,7 @@ public final class MemberDirectory implements AutoCloseable {
                     "%s holds data of member %s, but --name is %s"
                             .formatted(path, name, settings.member().name()));
         }
-        LOG.info("member {} goes on under the name {}", name, settings.member().name());
+        LOG.info("member {} is renamed to {}", name, settings.member().name());
     }
 
     private static Properties read(Path mark) {

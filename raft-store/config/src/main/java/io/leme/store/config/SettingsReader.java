@@ -1,5 +1,6 @@
 package io.leme.store.config;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.store.config.MemberSettings.Connections;
 import io.leme.store.config.MemberSettings.LogRetention;
 import io.leme.store.config.MemberSettings.Reconfiguration;
@@ -7,10 +8,6 @@ import io.leme.store.config.MemberSettings.Security;
 import io.leme.store.config.MemberSettings.Urls;
 import io.leme.store.config.PortTlsSettings.Parameters;
 import io.leme.store.config.StoreSettings.Request;
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagSet;
-import io.leme.store.config.flag.FlagValues;
-import io.leme.store.config.flag.HelpText;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,27 +22,28 @@ final class SettingsReader {
     private static final Duration SHORTEST_PROGRESS_INTERVAL = Duration.ofMillis(100);
     private static final int FEWEST_ENTRIES_PER_FLUSH = 10;
 
-    private final FlagSet line;
+    private final CommandLine line;
     private final FlagValues values;
     private final String name;
     private final Path directory;
 
-    private SettingsReader(FlagSet line) {
+    private SettingsReader(CommandLine line, FlagValues values) {
         this.line = line;
-        this.values = new FlagValues(line);
-        this.name = values.text(Flag.NAME);
-        this.directory = values.path(Flag.DATA_DIR).orElse(Path.of(name + ".etcd"));
+        this.values = values;
+        this.name = values.text("--name");
+        this.directory = values.path("--data-dir").orElse(Path.of(name + ".etcd"));
     }
 
-    static Request read(List<String> arguments, Map<String, String> environment) {
-        FlagSet line = FlagSet.read(arguments, environment);
-        if (line.help()) {
-            return new Request.Print(HelpText.text());
+    static Request read(CommandLine line, Map<String, String> environment) {
+        Optional<String> help = line.help("leme");
+        if (help.isPresent()) {
+            return new Request.Print(help.get());
         }
-        if (line.version()) {
+        if (line.isGiven("--version") && GoSyntax.bool(line.text("--version")).orElse(true)) {
             return new Request.Print(Release.describe());
         }
-        return new Request.Start(new SettingsReader(line).settings());
+        return new Request.Start(
+                new SettingsReader(line, new FlagValues(line, environment)).settings());
     }
 
     private StoreSettings settings() {
@@ -65,10 +63,11 @@ final class SettingsReader {
         Optional<DiscoverySettings> discovery =
                 firstStart ? discoveryFlags.settings() : Optional.empty();
         if (!line.problems().isEmpty()) {
-            throw new InvalidSettingsException(line.problems());
+            throw new InvalidSettingsException(line.problems().stream().distinct().toList());
         }
+        List<String> warnings = line.warnings().stream().distinct().toList();
         return new StoreSettings(
-                cluster.orElseThrow(), member, existing, false, discovery, line.warnings());
+                cluster.orElseThrow(), member, existing, false, discovery, warnings);
     }
 
     private MemberSettings member(long id, Urls urls) {
@@ -77,8 +76,8 @@ final class SettingsReader {
                 id,
                 name,
                 directory,
-                values.path(Flag.WAL_DIR),
-                values.isOn(Flag.FORCE_NEW_CLUSTER),
+                values.path("--wal-dir"),
+                values.isOn("--force-new-cluster"),
                 urls,
                 new UrlFlags(values).listeners(),
                 security(urls),
@@ -91,18 +90,18 @@ final class SettingsReader {
                 maintenance.maintenance(),
                 ArchiveSettings.of(values),
                 new Reconfiguration(
-                        values.isOn(Flag.STRICT_RECONFIG_CHECK),
-                        Math.clamp(values.number(Flag.MAX_LEARNERS), 0, Integer.MAX_VALUE)));
+                        values.isOn("--strict-reconfig-check"),
+                        Math.clamp(values.number("--max-learners"), 0, Integer.MAX_VALUE)));
     }
 
     private LogRetention retention() {
         return new LogRetention(
-                Math.max(values.naturalOrDefault(Flag.SNAPSHOT_COUNT), FEWEST_ENTRIES_PER_FLUSH),
-                values.natural(Flag.SNAPSHOT_CATCHUP_ENTRIES));
+                Math.max(values.naturalOrDefault("--snapshot-count"), FEWEST_ENTRIES_PER_FLUSH),
+                values.natural("--snapshot-catchup-entries"));
     }
 
     private boolean fsync() {
-        boolean unsafe = values.isOn(Flag.UNSAFE_NO_FSYNC);
+        boolean unsafe = values.isOn("--unsafe-no-fsync");
         if (unsafe) {
             values.warn(
                     "--unsafe-no-fsync: WRITES THAT WERE ACKNOWLEDGED CAN BE LOST when this machine"
@@ -114,12 +113,12 @@ final class SettingsReader {
 
     private Connections connections() {
         return new Connections(
-                values.naturalOrDefault(Flag.MAX_CONCURRENT_STREAMS),
-                values.duration(Flag.GRPC_KEEPALIVE_MIN_TIME),
-                values.duration(Flag.GRPC_KEEPALIVE_INTERVAL),
-                values.duration(Flag.GRPC_KEEPALIVE_TIMEOUT),
-                values.isOn(Flag.ENABLE_GRPC_GATEWAY),
-                values.duration(Flag.WARNING_UNARY_REQUEST_DURATION));
+                values.naturalOrDefault("--max-concurrent-streams"),
+                values.duration("--grpc-keepalive-min-time"),
+                values.duration("--grpc-keepalive-interval"),
+                values.duration("--grpc-keepalive-timeout"),
+                values.isOn("--enable-grpc-gateway"),
+                values.duration("--warning-unary-request-duration"));
     }
 
     private Security security(Urls urls) {
@@ -135,7 +134,7 @@ final class SettingsReader {
         Optional<PortTlsSettings> peer =
                 new TlsFlags(values, TlsFlags.PEER, parameters, generated.resolve("peer"))
                         .settings(urls.listenPeers(), urls.peer());
-        Optional<String> writer = values.given(Flag.WRITER_IDENTITY);
+        Optional<String> writer = values.given("--writer-identity");
         if (writer.isPresent() && client.flatMap(PortTlsSettings::trustedAuthority).isEmpty()) {
             values.problem(
                     "--writer-identity needs client TLS with --trusted-ca-file,"
@@ -145,16 +144,16 @@ final class SettingsReader {
                 client,
                 peer,
                 writer,
-                values.isOn(Flag.CLIENT_CERT_AUTH)
+                values.isOn("--client-cert-auth")
                         && client.filter(PortTlsSettings::requiresClientCertificates).isPresent());
     }
 
     private Duration progressInterval() {
-        Duration interval = values.durationOrDefault(Flag.WATCH_PROGRESS_NOTIFY_INTERVAL);
+        Duration interval = values.durationOrDefault("--watch-progress-notify-interval");
         if (interval.compareTo(SHORTEST_PROGRESS_INTERVAL) >= 0) {
             return interval;
         }
-        values.warn(Flag.WATCH_PROGRESS_NOTIFY_INTERVAL, "is too short: 100ms is used");
+        values.warn("--watch-progress-notify-interval", "is too short: 100ms is used");
         return SHORTEST_PROGRESS_INTERVAL;
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.store.config;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.StoreCommands;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import java.net.URI;
 import java.util.ArrayList;
@@ -88,6 +90,14 @@ public record StoreSettings(
     ///
     /// @throws InvalidSettingsException with all problems
     public static Request parse(List<String> arguments, Map<String, String> environment) {
-        return SettingsReader.read(arguments, environment);
+        return parse(commandLine(arguments), environment);
+    }
+
+    public static Request parse(CommandLine line, Map<String, String> environment) {
+        return SettingsReader.read(line, environment);
+    }
+
+    public static CommandLine commandLine(List<String> arguments) {
+        return CommandLine.parse(StoreCommands.STORE, arguments, FlagValues::undeclared);
     }
 }

@@ -3,8 +3,6 @@ package io.leme.store.config;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.PortTlsSettings.Parameters;
 import io.leme.store.config.PortTlsSettings.Trust;
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagValues;
 import io.leme.store.tls.ClientCertificateRules;
 import java.net.URI;
 import java.nio.file.Files;
@@ -15,51 +13,40 @@ import java.util.stream.Stream;
 
 /// Parses the TLS flags of one port. Flags that protect nothing in their combination cause a
 /// warning and no error, as in etcd.
-final class TlsFlags {
+///
+/// @param generated the directory of a self-signed certificate
+record TlsFlags(FlagValues values, Port port, Parameters parameters, Path generated) {
     static final Port CLIENT =
             new Port(
-                    Flag.CERT_FILE,
-                    Flag.KEY_FILE,
-                    Flag.AUTO_TLS,
-                    Flag.TRUSTED_CA_FILE,
-                    Flag.CLIENT_CERT_AUTH,
-                    Flag.CLIENT_CRL_FILE,
-                    Flag.CLIENT_CERT_ALLOWED_CN,
-                    Flag.CLIENT_CERT_ALLOWED_HOSTNAME);
+                    "--cert-file",
+                    "--key-file",
+                    "--auto-tls",
+                    "--trusted-ca-file",
+                    "--client-cert-auth",
+                    "--client-crl-file",
+                    "--client-cert-allowed-cn",
+                    "--client-cert-allowed-hostname");
     static final Port PEER =
             new Port(
-                    Flag.PEER_CERT_FILE,
-                    Flag.PEER_KEY_FILE,
-                    Flag.PEER_AUTO_TLS,
-                    Flag.PEER_TRUSTED_CA_FILE,
-                    Flag.PEER_CLIENT_CERT_AUTH,
-                    Flag.PEER_CRL_FILE,
-                    Flag.PEER_CERT_ALLOWED_CN,
-                    Flag.PEER_CERT_ALLOWED_HOSTNAME);
-
-    private final FlagValues values;
-    private final Port port;
-    private final Parameters parameters;
-    private final Path generated;
+                    "--peer-cert-file",
+                    "--peer-key-file",
+                    "--peer-auto-tls",
+                    "--peer-trusted-ca-file",
+                    "--peer-client-cert-auth",
+                    "--peer-crl-file",
+                    "--peer-cert-allowed-cn",
+                    "--peer-cert-allowed-hostname");
 
     /// The flags of a port.
     record Port(
-            Flag certificate,
-            Flag key,
-            Flag auto,
-            Flag authority,
-            Flag required,
-            Flag revocations,
-            Flag commonNames,
-            Flag hostnames) {}
-
-    /// @param generated the directory of a self-signed certificate
-    TlsFlags(FlagValues values, Port port, Parameters parameters, Path generated) {
-        this.values = values;
-        this.port = port;
-        this.parameters = parameters;
-        this.generated = generated;
-    }
+            String certificate,
+            String key,
+            String auto,
+            String authority,
+            String required,
+            String revocations,
+            String commonNames,
+            String hostnames) {}
 
     /// Returns empty if none of the URLs that the member listens on has TLS. A peer certificate is
     /// kept also then, for the peers whose URLs have changed to `https` already.
@@ -80,12 +67,8 @@ final class TlsFlags {
         }
         if (certificate.isEmpty() || key.isEmpty()) {
             values.problem(
-                    "https URLs need --%s and --%s, or --%s: %s"
-                            .formatted(
-                                    port.certificate.spelling(),
-                                    port.key.spelling(),
-                                    port.auto.spelling(),
-                                    listen));
+                    "https URLs need %s and %s, or %s: %s"
+                            .formatted(port.certificate, port.key, port.auto, listen));
             return Optional.empty();
         }
         ignore("a certificate is given", port.auto);
@@ -104,7 +87,7 @@ final class TlsFlags {
     }
 
     private PortTlsSettings selfSigned(Stream<URI> urls) {
-        String why = "--" + port.auto.spelling() + " verifies no certificates";
+        String why = port.auto + " verifies no certificates";
         ignore(why, port.authority, port.required);
         ignoreRules(why);
         List<String> hosts =
@@ -115,8 +98,7 @@ final class TlsFlags {
         return new PortTlsSettings(
                 generated.resolve("cert.pem"),
                 generated.resolve("key.pem"),
-                new Trust.SelfSigned(
-                        hosts, values.naturalOrDefault(Flag.SELF_SIGNED_CERT_VALIDITY)),
+                new Trust.SelfSigned(hosts, values.naturalOrDefault("--self-signed-cert-validity")),
                 ClientCertificateRules.NONE,
                 parameters,
                 Optional.empty());
@@ -128,20 +110,20 @@ final class TlsFlags {
         if (authority.isPresent()) {
             return new Trust.Authority(authority.get());
         }
-        String without = "without --" + port.authority.spelling();
+        String without = "without " + port.authority;
         if (required) {
             values.warn(port.required, without + " admits certificates of the system's CAs");
         } else if (port.equals(PEER)) {
             values.warn(
                     without
-                            + " everybody may connect as a peer, and peers need certificates of"
+                            + " anyone can connect as a peer, and peers need certificates of"
                             + " the system's CAs");
         }
         return new Trust.SystemAuthorities(required);
     }
 
     private ClientCertificateRules rules(Trust trust) {
-        String why = "there is no --" + port.authority.spelling();
+        String why = "there is no " + port.authority;
         if (!trust.verifiesClients() && !port.equals(PEER)) {
             ignoreRules(why);
             return ClientCertificateRules.NONE;
@@ -157,8 +139,7 @@ final class TlsFlags {
                         values.list(port.hostnames));
         if (!rules.commonNames().isEmpty() && !rules.hostnames().isEmpty()) {
             values.problem(
-                    "--%s and --%s exclude each other"
-                            .formatted(port.commonNames.spelling(), port.hostnames.spelling()));
+                    "%s and %s exclude each other".formatted(port.commonNames, port.hostnames));
         }
         return rules;
     }
@@ -167,8 +148,8 @@ final class TlsFlags {
         if (!port.equals(PEER)) {
             return Optional.empty();
         }
-        Optional<Path> certificate = file(Flag.PEER_CLIENT_CERT_FILE);
-        Optional<Path> key = file(Flag.PEER_CLIENT_KEY_FILE);
+        Optional<Path> certificate = file("--peer-client-cert-file");
+        Optional<Path> key = file("--peer-client-key-file");
         if (certificate.isPresent() != key.isPresent()) {
             values.problem("--peer-client-cert-file and --peer-client-key-file need each other");
         }
@@ -179,16 +160,16 @@ final class TlsFlags {
         ignore(why, port.revocations, port.commonNames, port.hostnames);
     }
 
-    private void ignore(String why, Flag... flags) {
-        for (Flag flag : flags) {
+    private void ignore(String why, String... flags) {
+        for (String flag : flags) {
             values.warnNoEffect(flag, why);
         }
     }
 
-    private Optional<Path> file(Flag flag) {
+    private Optional<Path> file(String flag) {
         Optional<Path> path = values.path(flag);
         if (path.isPresent() && !Files.isReadable(path.get())) {
-            values.problem("--" + flag.spelling() + ": cannot read file " + path.get());
+            values.problem(flag + ": cannot read file " + path.get());
         }
         return path;
     }

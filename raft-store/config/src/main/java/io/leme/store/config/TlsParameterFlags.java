@@ -1,8 +1,6 @@
 package io.leme.store.config;
 
 import io.leme.store.config.PortTlsSettings.Parameters;
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagValues;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +9,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /// Parses the flags for TLS versions and cipher suites, which apply to both ports.
-final class TlsParameterFlags {
+record TlsParameterFlags(FlagValues values) {
     private static final String NEW = "TLS1.3";
     private static final String OLD = "TLS1.2";
 
@@ -22,19 +20,13 @@ final class TlsParameterFlags {
                             + "|TLS_(ECDHE_)?RSA_WITH_3DES_EDE_CBC_SHA"
                             + "|TLS_(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_RC4_128_SHA");
 
-    private final FlagValues values;
-
-    TlsParameterFlags(FlagValues values) {
-        this.values = values;
-    }
-
     Parameters parameters() {
-        String lowest = version(Flag.TLS_MIN_VERSION, OLD);
-        String highest = version(Flag.TLS_MAX_VERSION, NEW);
+        String lowest = version("--tls-min-version", OLD);
+        String highest = version("--tls-max-version", NEW);
         if (lowest.compareTo(highest) > 0) {
             values.problem("--tls-min-version is above --tls-max-version");
         }
-        List<String> names = values.list(Flag.CIPHER_SUITES);
+        List<String> names = values.list("--cipher-suites");
         if (!names.isEmpty() && lowest.equals(NEW)) {
             values.problem("cipher suites cannot be configured when only TLS1.3 is enabled");
         }
@@ -55,7 +47,7 @@ final class TlsParameterFlags {
         return new Parameters(protocols, suites);
     }
 
-    private String version(Flag flag, String otherwise) {
+    private String version(String flag, String otherwise) {
         String text = values.text(flag);
         if (text.equals(OLD) || text.equals(NEW)) {
             return text;

@@ -2,8 +2,6 @@ package io.leme.store.config;
 
 import io.leme.store.config.MemberSettings.Listeners;
 import io.leme.store.config.MemberSettings.Urls;
-import io.leme.store.config.flag.Flag;
-import io.leme.store.config.flag.FlagValues;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -15,50 +13,42 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Parses the flags for the addresses of a member.
-final class UrlFlags {
+record UrlFlags(FlagValues values) {
     private static final int HIGHEST_PORT = 65_535;
-
-    private final FlagValues values;
-
-    UrlFlags(FlagValues values) {
-        this.values = values;
-    }
 
     /// @param peer the advertised peer URLs
     Urls urls(List<URI> peer) {
-        if (values.given(Flag.LISTEN_CLIENT_URLS).isPresent()
-                && values.given(Flag.ADVERTISE_CLIENT_URLS).isEmpty()) {
+        if (values.given("--listen-client-urls").isPresent()
+                && values.given("--advertise-client-urls").isEmpty()) {
             values.warn(
                     "--listen-client-urls is set without --advertise-client-urls: the cluster"
                             + " names this member to clients as "
-                            + Flag.ADVERTISE_CLIENT_URLS.defaultValue());
+                            + values.defaultOf("--advertise-client-urls"));
         }
         return new Urls(
-                list(Flag.LISTEN_CLIENT_URLS),
-                list(Flag.LISTEN_CLIENT_HTTP_URLS),
-                list(Flag.LISTEN_METRICS_URLS),
-                list(Flag.ADVERTISE_CLIENT_URLS),
-                list(Flag.LISTEN_PEER_URLS),
+                list("--listen-client-urls"),
+                list("--listen-client-http-urls"),
+                list("--listen-metrics-urls"),
+                list("--advertise-client-urls"),
+                list("--listen-peer-urls"),
                 peer);
     }
 
     Listeners listeners() {
         // Only its syntax is checked, because the JDK always sets SO_REUSEADDR, as Go does.
-        var _ = values.isOn(Flag.SOCKET_REUSE_ADDRESS);
+        var _ = values.isOn("--socket-reuse-address");
         return new Listeners(
-                values.isOn(Flag.SOCKET_REUSE_PORT),
-                allowed(Flag.CORS),
-                allowed(Flag.HOST_WHITELIST));
+                values.isOn("--socket-reuse-port"), allowed("--cors"), allowed("--host-whitelist"));
     }
 
     /// Empty if the list has `*`, which allows everything.
-    private Set<String> allowed(Flag flag) {
+    private Set<String> allowed(String flag) {
         List<String> names = values.list(flag);
         return names.contains("*") ? Set.of() : Set.copyOf(names);
     }
 
-    List<URI> list(Flag flag) {
-        Consumer<String> problems = what -> values.problem("--" + flag.spelling() + ": " + what);
+    List<URI> list(String flag) {
+        Consumer<String> problems = what -> values.problem(flag + ": " + what);
         return values.list(flag).stream().flatMap(text -> url(text, problems).stream()).toList();
     }
 

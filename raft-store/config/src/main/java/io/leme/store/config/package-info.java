@@ -5,10 +5,9 @@
 /// together, so that a user can fix them at once. A flag overrides its environment variable, and
 /// both override the default, which is etcd's.
 ///
-/// A value that etcd takes is no problem: it has its effect, or a warning says that it has none.
+/// Every value that etcd accepts is accepted: it takes effect, or a warning says that it does not.
 ///
-/// Called by the main classes. An instance of [io.leme.store.config.StoreSettings] is always
-/// consistent.
+/// An instance of [io.leme.store.config.StoreSettings] is always consistent.
 @NullMarked
 package io.leme.store.config;
 

@@ -201,7 +201,7 @@ class ConfigFileTest {
                 .withMessageContaining("holds no settings");
         assertThatExceptionOfType(InvalidSettingsException.class)
                 .isThrownBy(() -> start("name: [a\n"))
-                .withMessageContaining("is no YAML");
+                .withMessageContaining("is not valid YAML");
         assertThatExceptionOfType(InvalidSettingsException.class)
                 .isThrownBy(() ->
                         StoreSettings.parse(

@@ -214,7 +214,7 @@ class EtcdValuesTest {
                                 Optional.empty(),
                                 "RS256",
                                 Duration.ofMinutes(5)));
-        assertThat(signed.warnings()).containsExactly("--auth-token: 'kid' is no option of jwt");
+        assertThat(signed.warnings()).containsExactly("--auth-token: 'kid' is not a jwt option");
     }
 
     @Test

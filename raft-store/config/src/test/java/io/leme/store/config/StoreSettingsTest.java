@@ -3,12 +3,13 @@ package io.leme.store.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.leme.common.cli.FlagSpec;
+import io.leme.common.cli.StoreCommands;
 import io.leme.store.config.MemberSettings.LogFormat;
 import io.leme.store.config.MemberSettings.LogLevel;
 import io.leme.store.config.MemberSettings.Telemetry;
 import io.leme.store.config.MemberSettings.Tracing;
 import io.leme.store.config.StoreSettings.Request;
-import io.leme.store.config.flag.Flag;
 import io.leme.store.tls.ClientCertificateRules;
 import java.io.IOException;
 import java.net.URI;
@@ -415,6 +416,15 @@ class StoreSettingsTest {
     }
 
     @Test
+    void variablesSetNeitherAliasesNorFlagsOfTheProcess() {
+        var variables = Map.of("ETCD_VERSION", "1", "ETCD_IN_MEMORY", "1", "ETCD_ARCHIVE", "a");
+        var start = (Request.Start) StoreSettings.parse(List.of(), variables);
+        assertThat(start.settings().warnings())
+                .hasSize(3)
+                .allMatch(each -> each.startsWith("unrecognized environment variable"));
+    }
+
+    @Test
     void aWriterIdentityNeedsCertificatesToKnowWritersBy() {
         assertThatExceptionOfType(InvalidSettingsException.class)
                 .isThrownBy(() -> start("--writer-identity=gateway"))
@@ -423,12 +433,12 @@ class StoreSettingsTest {
 
     @Test
     void helpNamesEveryFlagAndVersionHasEtcdsFourLines() {
-        assertThat(StoreSettings.parse(List.of("--help"), Map.of()))
+        assertThat(StoreSettings.parse(List.of("--help-all"), Map.of()))
                 .isInstanceOfSatisfying(
                         Request.Print.class,
                         print -> {
-                            for (Flag flag : Flag.values()) {
-                                assertThat(print.text()).contains("--" + flag.spelling());
+                            for (FlagSpec flag : StoreCommands.STORE.flags()) {
+                                assertThat(print.text()).contains(flag.name());
                             }
                         });
         assertThat(StoreSettings.parse(List.of("--version"), Map.of()))

@@ -1,6 +1,4 @@
-/// Code that the main classes share: options of a new data directory, exit codes of commands that
-/// work on files, signals, notifications of systemd, the time limit of a shutdown, and what servers
-/// for tests need.
+/// Sets up the process of `leme store`: its logging and the priority of its background threads.
 @NullMarked
 package io.leme.store.cli;
 

@@ -34,10 +34,6 @@ public final class Output {
         this.coloured = coloured;
     }
 
-    public boolean isColoured() {
-        return coloured;
-    }
-
     /// Makes a text [Printable], and styles it if there are colours.
     public String styled(Style style, String text) {
         return coloured ? style.apply(Printable.of(text)) : Printable.of(text);

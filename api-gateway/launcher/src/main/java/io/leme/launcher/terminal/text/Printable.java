@@ -2,7 +2,7 @@ package io.leme.launcher.terminal.text;
 
 import java.util.HexFormat;
 
-/// Escapes the characters that a terminal would obey instead of showing them.
+/// Escapes control characters, so that a terminal displays them instead of interpreting them.
 public final class Printable {
     private Printable() {}
 

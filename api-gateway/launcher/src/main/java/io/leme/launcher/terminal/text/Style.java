@@ -1,6 +1,6 @@
 package io.leme.launcher.terminal.text;
 
-/// How a text looks where colours are in use.
+/// The ANSI text styles.
 public enum Style {
     BOLD(1),
     DIM(2),

@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
 
-/// The surroundings of a command.
+/// The streams, environment, working directory and clock of a command.
 ///
 /// @param keyboard empty unless both input and output are a terminal
 /// @param directory the working directory

@@ -1,4 +1,4 @@
-/// What the commands read from and write to: the terminal, its colours, tables and documents.
+/// Terminal input and output: colours, tables and documents.
 ///
 /// Every text that comes from a server passes [Printable] before it is written, so that the name or
 /// the value of an object can't send commands to a terminal.

@@ -4,46 +4,21 @@ import io.leme.client.LemeClient;
 import io.leme.client.LemeClientBuilder;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.TlsMaterial;
+import io.leme.common.cli.CommandLine;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
-/// The options of etcdctl that say which store is asked, and as whom. As there, each has a variable
-/// `ETCDCTL_NAME`. An option overrides its variable.
-public final class EndpointOptions {
+/// etcdctl's flags that select the store and the user. Each overrides its variable `ETCDCTL_NAME`.
+public record EndpointOptions(CommandLine line) {
     /// As etcdctl's `--command-timeout`.
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
-    @Option(
-            names = "--endpoints",
-            paramLabel = "URLS",
-            description =
-                    "Ask these members of a store, and no gateway. This and the next five are"
-                            + " as in etcdctl, with its variables such as ETCDCTL_ENDPOINTS.")
-    private @Nullable String endpoints;
-
-    @Option(names = "--cacert", paramLabel = "FILE", description = "Verifies the store.")
-    private @Nullable String authority;
-
-    @Option(names = "--cert", paramLabel = "FILE", description = "Your certificate.")
-    private @Nullable String certificate;
-
-    @Option(names = "--key", paramLabel = "FILE", description = "Its key.")
-    private @Nullable String key;
-
-    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]", description = "A user of the store.")
-    private @Nullable String user;
-
-    @Option(names = "--password", paramLabel = "TEXT", description = "Default: asks for it.")
-    private @Nullable String password;
-
     /// Whether the command line or the environment names a store.
     public boolean namesStore(Terminal terminal) {
-        return value(endpoints, "ENDPOINTS", terminal).isPresent();
+        return value("--endpoints", terminal).isPresent();
     }
 
     /// @throws TerminalFailure if an option is unusable
@@ -55,12 +30,12 @@ public final class EndpointOptions {
                         .requestTimeout(REQUEST_TIMEOUT)
                         .userAgent("leme-top");
         try {
-            builder.endpoints(value(endpoints, "ENDPOINTS", terminal).orElseThrow().split(",", -1));
+            builder.endpoints(value("--endpoints", terminal).orElseThrow().split(",", -1));
         } catch (IllegalArgumentException invalid) {
             throw new TerminalFailure("--endpoints: " + invalid.getMessage());
         }
         tls(terminal).ifPresent(builder::tls);
-        value(user, "USER", terminal).ifPresent(name -> logIn(builder, name, terminal));
+        value("--user", terminal).ifPresent(name -> logIn(builder, name, terminal));
         try {
             return builder.build();
         } catch (IllegalArgumentException unusable) {
@@ -69,9 +44,9 @@ public final class EndpointOptions {
     }
 
     private Optional<TlsMaterial> tls(Terminal terminal) {
-        Optional<Path> trusted = file(authority, "CACERT", terminal);
-        Optional<Path> chain = file(certificate, "CERT", terminal);
-        Optional<Path> secret = file(key, "KEY", terminal);
+        Optional<Path> trusted = value("--cacert", terminal).map(terminal.directory()::resolve);
+        Optional<Path> chain = value("--cert", terminal).map(terminal.directory()::resolve);
+        Optional<Path> secret = value("--key", terminal).map(terminal.directory()::resolve);
         if (chain.isPresent() != secret.isPresent()) {
             throw new TerminalFailure("--cert and --key need each other");
         }
@@ -83,7 +58,7 @@ public final class EndpointOptions {
 
     /// With `--password`, a colon belongs to the name, as in etcdctl.
     private void logIn(LemeClientBuilder builder, String name, Terminal terminal) {
-        Optional<String> given = value(password, "PASSWORD", terminal);
+        Optional<String> given = value("--password", terminal);
         int colon = name.indexOf(':');
         if (given.isEmpty() && colon >= 0) {
             builder.user(name.substring(0, colon), name.substring(colon + 1));
@@ -103,13 +78,7 @@ public final class EndpointOptions {
                                 "Give it with --password or ETCDCTL_PASSWORD."));
     }
 
-    private static Optional<Path> file(@Nullable String option, String name, Terminal terminal) {
-        return value(option, name, terminal).map(terminal.directory()::resolve);
-    }
-
-    private static Optional<String> value(@Nullable String option, String name, Terminal terminal) {
-        return Optional.ofNullable(option)
-                .or(() -> Optional.ofNullable(terminal.environment().get("ETCDCTL_" + name)))
-                .filter(text -> !text.isEmpty());
+    private Optional<String> value(String flag, Terminal terminal) {
+        return line.orVariable(flag, "ETCDCTL_", terminal.environment());
     }
 }

@@ -13,7 +13,7 @@ import io.leme.launcher.terminal.api.TerminalFailure;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/// Asks the store itself, and builds the objects that a gateway would.
+/// Queries the store directly, and builds the objects that a gateway would return.
 public record EndpointSource(LemeClient client, TopRequestOptions options) implements TopSource {
     @Override
     public String title() {
@@ -31,7 +31,7 @@ public record EndpointSource(LemeClient client, TopRequestOptions options) imple
         } catch (StoreException failure) {
             throw failure.code() == ErrorCode.UNIMPLEMENTED
                     ? new TerminalFailure(
-                            title() + " does not count its load: it is etcd, or an older release")
+                            title() + " has no load statistics: it is etcd, or an older release")
                     : new TerminalFailure(String.valueOf(failure.getMessage()));
         }
     }

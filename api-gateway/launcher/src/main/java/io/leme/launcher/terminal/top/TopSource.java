@@ -3,7 +3,7 @@ package io.leme.launcher.terminal.top;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 
-/// Where the figures come from. Methods throw a [TerminalFailure].
+/// The source of the statistics. Methods throw a [TerminalFailure].
 public interface TopSource {
     /// Names the server for the user.
     String title();

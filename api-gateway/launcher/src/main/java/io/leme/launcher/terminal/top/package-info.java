@@ -1,4 +1,4 @@
-/// The parts of `leme top`: where its figures come from, and how they are laid out and drawn.
+/// The data sources, layout and screen of `leme top`.
 @NullMarked
 package io.leme.launcher.terminal.top;
 

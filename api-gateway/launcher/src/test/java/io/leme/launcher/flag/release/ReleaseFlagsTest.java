@@ -122,7 +122,7 @@ class ReleaseFlagsTest {
                     --emulated-version=1.38          | --emulated-version: version 1.38 is not
                     """)
     void aProblemNamesItsFlag(String flag, String problem) {
-        assertThatThrownBy(() -> GatewaySettings.parse(List.of(flag)))
+        assertThatThrownBy(() -> GatewaySettings.of(GatewaySettings.commandLine(List.of(flag))))
                 .hasMessageContaining(problem);
     }
 

@@ -2,6 +2,7 @@ package io.leme.store.cli.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
@@ -13,47 +14,19 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /// The members that a command calls, and its credentials, as etcdctl takes them. Each option
 /// overrides its variable `ETCDCTL_NAME`.
-public final class ClientOptions {
-    @Option(
-            names = {"--endpoint", "--endpoints"},
-            paramLabel = "URLS",
-            description =
-                    "Members of the store; the first that answers is used. This and the next five"
-                            + " are as in etcdctl, with its variables such as ETCDCTL_ENDPOINTS.")
-    private List<String> endpoints = new ArrayList<>();
-
-    @Option(names = "--cacert", description = "CA that the member's certificate comes from.")
-    private @Nullable String authority;
-
-    @Option(names = "--cert", description = "Certificate to show.")
-    private @Nullable String certificate;
-
-    @Option(names = "--key", description = "Its private key.")
-    private @Nullable String key;
-
-    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]", description = "A user of the store.")
-    private @Nullable String user;
-
-    @Option(names = "--password", paramLabel = "TEXT", description = "Default: asks for it.")
-    private @Nullable String password;
-
+final class ClientOptions {
+    private final CommandLine line;
     private final Map<String, String> environment;
 
-    public ClientOptions() {
-        this(System.getenv());
-    }
-
-    ClientOptions(Map<String, String> environment) {
+    ClientOptions(CommandLine line, Map<String, String> environment) {
+        this.line = line;
         this.environment = environment;
     }
 
@@ -62,10 +35,10 @@ public final class ClientOptions {
     }
 
     /// At least one. Asks for the password of a user who has none.
-    public List<SnapshotDownload.Member> members() throws IOException {
-        Optional<Path> trusted = value(authority, "CACERT").map(Path::of);
-        Optional<Path> chain = value(certificate, "CERT").map(Path::of);
-        Optional<Path> secret = value(key, "KEY").map(Path::of);
+    List<SnapshotDownload.Member> members() throws IOException {
+        Optional<Path> trusted = value("--cacert").map(Path::of);
+        Optional<Path> chain = value("--cert").map(Path::of);
+        Optional<Path> secret = value("--key").map(Path::of);
         if (chain.isPresent() != secret.isPresent()) {
             throw new InvalidSettingsException("--cert and --key need each other");
         }
@@ -86,9 +59,9 @@ public final class ClientOptions {
     }
 
     private Optional<String> endpointList() {
-        return endpoints.isEmpty()
-                ? value(null, "ENDPOINTS")
-                : Optional.of(String.join(",", endpoints));
+        return line.isGiven("--endpoints")
+                ? Optional.of(String.join(",", line.all("--endpoints")))
+                : value("--endpoints");
     }
 
     private static URI url(String text, String defaultScheme) {
@@ -111,16 +84,16 @@ public final class ClientOptions {
 
     /// With `--password`, a colon belongs to the name, as in etcdctl.
     private Optional<Login> account() throws IOException {
-        String name = value(user, "USER").orElse("");
+        String name = value("--user").orElse("");
         if (name.isEmpty()) {
             return Optional.empty();
         }
         int colon = name.indexOf(':');
         // A password in the option --user overrides the variable too.
         Optional<String> given =
-                user != null && colon >= 0
-                        ? Optional.ofNullable(password)
-                        : value(password, "PASSWORD");
+                line.isGiven("--user") && colon >= 0
+                        ? line.optional("--password")
+                        : value("--password");
         if (given.isPresent()) {
             return Optional.of(new Login(name, given.get()));
         }
@@ -155,9 +128,7 @@ public final class ClientOptions {
         return typed;
     }
 
-    private Optional<String> value(@Nullable String option, String name) {
-        return Optional.ofNullable(option)
-                .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + name)))
-                .filter(text -> !text.isEmpty());
+    private Optional<String> value(String flag) {
+        return line.orVariable(flag, "ETCDCTL_", environment);
     }
 }

@@ -2,8 +2,8 @@ package io.leme.store.cli.snapshot;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.store.base.Bytes;
-import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.prefix.KeyAction;
 import io.leme.store.offline.prefix.PrefixRestore;
@@ -19,53 +19,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/// The options of `restore --prefix`, and its dialogue with the operator.
-final class PrefixOptions {
-    @Option(
-            names = "--prefix",
-            description = "Write the keys with this prefix into a store that runs.")
-    private @Nullable String prefix;
+/// Runs `restore --prefix`: shows the plan, asks for confirmation and writes the keys.
+record PrefixOptions(CommandLine line, ClientOptions client) {
 
-    @Option(names = "--delete-newer", description = "Also delete the keys that the backup lacks.")
-    private boolean deleteNewer;
-
-    @Option(
-            names = "--regrant-leases",
-            description = "Grant leases again that have ended, to restore their keys.")
-    private boolean regrantLeases;
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Write without asking.")
-    private boolean confirmed;
-
-    @Mixin private ClientOptions client = new ClientOptions();
-
-    boolean isGiven() {
-        return prefix != null;
-    }
-
-    /// Unlike etcdctl, this has no default endpoint, because it overwrites keys.
-    void check() {
-        if (isGiven() && !client.namesEndpoints()) {
-            throw new InvalidSettingsException("--prefix needs --endpoints or ETCDCTL_ENDPOINTS");
-        }
-    }
-
-    /// Returns whether all that the plan had was written.
+    /// Returns whether all planned changes were written.
     ///
     /// @param work an empty directory
     boolean restore(DataDirectoryBuilder.Source source, Path work) throws IOException {
         var request =
                 new PrefixRestore.Request(
-                        Bytes.utf8(Objects.requireNonNull(prefix)), deleteNewer, regrantLeases);
+                        Bytes.utf8(line.text("--prefix")),
+                        line.isOn("--delete-newer"),
+                        line.isOn("--regrant-leases"));
         try (var target = new RemoteTargetStore(client.members())) {
             Path files = Files.createDirectory(work.resolve("state"));
             source.fill(files);
@@ -119,7 +87,7 @@ final class PrefixOptions {
     }
 
     private boolean isConfirmed(URI endpoint) throws IOException {
-        if (confirmed) {
+        if (line.isOn("--yes")) {
             return true;
         }
         System.out.print("Make these changes to " + endpoint + "? [y/N] ");

@@ -1,11 +1,11 @@
 package io.leme.store.cli.snapshot;
 
+import io.leme.common.cli.CommandLine;
 import io.leme.common.time.HumanTime;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.archive.restore.ArchiveReader;
 import io.leme.store.archive.restore.PointInTimeRestore;
 import io.leme.store.archive.restore.RestorePoint;
-import io.leme.store.cli.DataDirectoryOptions;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
@@ -15,59 +15,28 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /// `leme snapshot restore`.
-@Command(
-        name = "restore",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
-        description = {
-            "Makes the data directory of a member of a new cluster.",
-            "With --prefix, writes keys into a store that runs."
-        })
-public final class RestoreCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private BackupOptions backup = new BackupOptions();
+final class RestoreCommand {
+    private final CommandLine line;
+    private final BackupOptions backup;
+    private final ClientOptions client;
+    private final long bump;
+    private final boolean markCompacted;
 
-    @Option(
-            names = "--at",
-            paramLabel = "TIME",
-            description = "The moment in the archive; its end by default. " + HumanTime.EXAMPLES)
-    private @Nullable String time;
+    RestoreCommand(CommandLine line) {
+        this.line = line;
+        backup = new BackupOptions(line);
+        client = new ClientOptions(line, System.getenv());
+        bump = line.longNumber("--bump-revision");
+        markCompacted = line.isOn("--mark-compacted");
+    }
 
-    @Option(names = "--at-revision", paramLabel = "N", description = "The moment, as a revision.")
-    private @Nullable Long revision;
-
-    @Mixin private DataDirectoryOptions founder = new DataDirectoryOptions();
-
-    @Option(
-            names = "--bump-revision",
-            description = "Added to the revision, so that none is seen twice.")
-    private long bump;
-
-    @Option(names = "--mark-compacted", description = "Let watchers of the old cluster notice.")
-    private boolean markCompacted;
-
-    @Option(
-            names = "--skip-hash-check",
-            description = "Take a database without a checksum, as member/snap/db.")
-    private boolean skipHashCheck;
-
-    @Mixin private PrefixOptions prefix = new PrefixOptions();
-
-    @Override
-    public Integer call() throws IOException {
+    int run() throws IOException {
         checkOptions();
         Optional<SnapshotFile> snapshot = backup.snapshot();
         if (snapshot.isPresent()) {
-            return restore(SnapshotContent.of(snapshot.get(), skipHashCheck));
+            return restore(BackupOptions.content(snapshot.get(), line.isOn("--skip-hash-check")));
         }
         RestorePoint point = point();
         try (ArchiveReader archive = backup.openArchive()) {
@@ -81,33 +50,38 @@ public final class RestoreCommand implements Callable<Integer> {
         if (bump < 0 || (markCompacted && bump == 0)) {
             throw new InvalidSettingsException("--mark-compacted needs a --bump-revision above 0");
         }
-        var rules = new OptionRules(spec);
-        rules.need("--archive", "--at", "--at-revision", "--archive-key-file", "--timeline");
-        rules.exclude("--archive", "--skip-hash-check");
-        rules.exclude("--at", "--at-revision");
-        prefix.check();
-        rules.need("--prefix", "--endpoint", "--delete-newer", "--regrant-leases", "--yes");
-        rules.need("--prefix", "--cacert", "--cert", "--key", "--user", "--password", "--temp-dir");
-        rules.exclude("--prefix", "--up-data-dir", "--bump-revision", "--mark-compacted");
-        rules.exclude(
-                "--prefix",
-                "--max-storage-format",
-                "--name",
-                "--data-dir",
-                "--initial-cluster",
-                "--initial-cluster-token",
-                "--initial-advertise-peer-urls");
+        // Which keys and which time are restored must not be ambiguous.
+        for (String flag : line.given()) {
+            if (line.all(flag).size() > 1 && !flag.equals("--endpoints")) {
+                line.problem(line.nameOf(flag) + " may be given only once");
+            }
+        }
+        line.need("--archive-url", "--at", "--at-revision");
+        line.exclude("--archive-url", "--skip-hash-check");
+        line.exclude("--at", "--at-revision");
+        // Unlike etcdctl, this has no default endpoint, because it overwrites keys.
+        if (line.isGiven("--prefix") && !client.namesEndpoints()) {
+            line.problem("--prefix needs --endpoints or ETCDCTL_ENDPOINTS");
+        }
+        line.need("--prefix", "--endpoints", "--delete-newer", "--regrant-leases", "--yes");
+        line.need("--prefix", "--cacert", "--cert", "--key", "--user", "--password", "--temp-dir");
+        line.exclude("--prefix", "--up-data-dir", "--bump-revision", "--mark-compacted");
+        DataDirectoryOptions.OF_MEMBER.forEach(flag -> line.exclude("--prefix", flag));
+        line.exclude("--prefix", "--max-storage-format");
     }
 
     private RestorePoint point() {
-        if (revision != null) {
-            return new RestorePoint.AtRevision(revision);
+        if (line.isGiven("--at-revision")) {
+            return new RestorePoint.AtRevision(line.longNumber("--at-revision"));
         }
         try {
-            return time == null
+            return !line.isGiven("--at")
                     ? new RestorePoint.End()
                     : new RestorePoint.AtTime(
-                            HumanTime.parse(time, Instant.now(), ZoneId.systemDefault())
+                            HumanTime.parse(
+                                            line.text("--at"),
+                                            Instant.now(),
+                                            ZoneId.systemDefault())
                                     .toEpochMilli());
         } catch (IllegalArgumentException malformed) {
             throw new InvalidSettingsException("--at: " + malformed.getMessage());
@@ -115,12 +89,14 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     private int restore(DataDirectoryBuilder.Source source) throws IOException {
-        if (prefix.isGiven()) {
+        if (line.isGiven("--prefix")) {
             try (WorkDirectory work = backup.workDirectory()) {
-                return prefix.restore(source, work.path()) ? 0 : 1;
+                return new PrefixOptions(line, client).restore(source, work.path()) ? 0 : 1;
             }
         }
-        var hash = founder.directory().build(source, new StateRestore(bump, markCompacted));
+        var hash =
+                DataDirectoryOptions.builder(line)
+                        .build(source, new StateRestore(bump, markCompacted));
         System.out.println("restored revision " + hash.revision());
         return 0;
     }

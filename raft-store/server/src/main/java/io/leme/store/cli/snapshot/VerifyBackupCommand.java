@@ -9,27 +9,10 @@ import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /// `leme snapshot verify`.
-@Command(
-        name = "verify",
-        mixinStandardHelpOptions = true,
-        description = {
-            "Reads all of a snapshot or an archive, and prints what can be restored from it.",
-            "Names each piece that is damaged or missing, and then exits with 1."
-        })
-public final class VerifyBackupCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private BackupOptions backup = new BackupOptions();
-
-    @Override
-    public Integer call() throws IOException {
-        new OptionRules(spec).need("--archive", "--archive-key-file", "--timeline");
+record VerifyBackupCommand(BackupOptions backup) {
+    int run() throws IOException {
         Optional<SnapshotFile> snapshot = backup.snapshot();
         try (WorkDirectory work = backup.workDirectory()) {
             return snapshot.isPresent()
@@ -40,7 +23,8 @@ public final class VerifyBackupCommand implements Callable<Integer> {
 
     private static int verify(SnapshotFile file, Path work) throws IOException {
         var status =
-                SnapshotStatus.of(file, SnapshotContent.of(file, false), RocksBackend::open, work);
+                SnapshotStatus.of(
+                        file, BackupOptions.content(file, false), RocksBackend::open, work);
         System.out.println(
                 "%s is whole: revision %d, %d keys"
                         .formatted(file.path(), status.revision(), status.totalKeys()));

@@ -1,5 +1,5 @@
-/// The commands of `leme snapshot` that read a backup, which is a snapshot or an archive, and their
-/// options. Results go to the standard output, and progress to the standard error.
+/// The subcommands of `leme snapshot` and `leme import`. A *backup* is a snapshot or an archive.
+/// Results go to standard output, and progress to standard error.
 @NullMarked
 package io.leme.store.cli.snapshot;
 

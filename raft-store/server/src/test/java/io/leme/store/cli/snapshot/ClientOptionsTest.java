@@ -3,6 +3,8 @@ package io.leme.store.cli.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.StoreCommands;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.rpc.SnapshotDownload;
@@ -12,7 +14,6 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import picocli.CommandLine;
 
 final class ClientOptionsTest {
     private static final Map<String, String> VARIABLES =
@@ -55,7 +56,8 @@ final class ClientOptionsTest {
     }
 
     private static List<SnapshotDownload.Member> members(String words) throws IOException {
-        return CommandLine.populateCommand(new ClientOptions(VARIABLES), words.split(" "))
-                .members();
+        var line =
+                CommandLine.parse(StoreCommands.SNAPSHOT, List.of(("save x " + words).split(" ")));
+        return new ClientOptions(line.check(), VARIABLES).members();
     }
 }

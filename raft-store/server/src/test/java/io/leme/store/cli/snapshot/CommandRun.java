@@ -3,24 +3,25 @@ package io.leme.store.cli.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.cli.OfflineCommandRunner;
+import io.leme.common.cli.StoreCommands;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.util.stream.Stream;
 
 /// A command of `leme snapshot` that has run in this process.
 ///
 /// @param output what it printed, errors too
 public record CommandRun(int exitCode, String output) {
     public static CommandRun restore(String... words) {
-        return of(new RestoreCommand(), InputStream.nullInputStream(), words);
+        return of("restore", InputStream.nullInputStream(), words);
     }
 
     public static CommandRun verify(String... words) {
-        return of(new VerifyBackupCommand(), InputStream.nullInputStream(), words);
+        return of("verify", InputStream.nullInputStream(), words);
     }
 
-    static CommandRun of(Object command, InputStream input, String... words) {
+    static CommandRun of(String command, InputStream input, String... words) {
         InputStream in = System.in;
         PrintStream out = System.out;
         PrintStream err = System.err;
@@ -29,7 +30,10 @@ public record CommandRun(int exitCode, String output) {
             System.setIn(input);
             System.setOut(both);
             System.setErr(both);
-            int exitCode = OfflineCommandRunner.run(command, words);
+            int exitCode =
+                    SnapshotCommands.run(
+                            StoreCommands.SNAPSHOT,
+                            Stream.concat(Stream.of(command), Stream.of(words)).toList());
             return new CommandRun(exitCode, printed.toString(UTF_8));
         } finally {
             System.setIn(in);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.StoreCommands;
 import io.leme.store.RunningStore;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.wire.rpc.DeleteRangeRequest;
@@ -214,7 +216,7 @@ final class RestoreCommandTest {
 
         var run =
                 CommandRun.of(
-                        new RestoreCommand(),
+                        "restore",
                         new ByteArrayInputStream("secret\ny\n".getBytes(UTF_8)),
                         folder.archiveFlag(),
                         folder.keysFlag(),
@@ -246,7 +248,9 @@ final class RestoreCommandTest {
     void aSnapshotIsVerifiedToo(@TempDir Path other) throws IOException {
         Path file = other.resolve("saved.db");
         var client =
-                new ClientOptions(Map.of("ETCDCTL_ENDPOINTS", absentMember() + "," + endpoint()));
+                new ClientOptions(
+                        CommandLine.parse(StoreCommands.SNAPSHOT, List.of("save", "x")),
+                        Map.of("ETCDCTL_ENDPOINTS", absentMember() + "," + endpoint()));
         SnapshotDownload.ofFirstAvailable(client.members()).to(file);
 
         assertThat(CommandRun.verify(file.toString()).outputWith(0)).contains("is whole: revision");
@@ -258,7 +262,8 @@ final class RestoreCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--name=a, name either a snapshot FILE or --archive URL",
+        "--name=a, name either a snapshot FILE or --archive-url URL",
+        "x.db --prefix=a --prefix=b, --prefix may be given only once",
         "x.db --at=10m, --at needs --archive",
         "--archive=x --at=noon, --at: \"noon\" is not a time",
         "--archive=x --at=1m --at-revision=2, exclude each other",
@@ -290,9 +295,7 @@ final class RestoreCommandTest {
                         "--prefix=" + prefix,
                         "--endpoint=" + endpoint());
         return CommandRun.of(
-                new RestoreCommand(),
-                input,
-                Stream.concat(words, Stream.of(more)).toArray(String[]::new));
+                "restore", input, Stream.concat(words, Stream.of(more)).toArray(String[]::new));
     }
 
     private static String absentMember() {

@@ -1,0 +1,132 @@
+package io.leme.launcher.flag;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.gateway.config.CipherSuite;
+import io.leme.gateway.config.KeyExchange;
+import io.leme.gateway.config.SniCertificate;
+import io.leme.gateway.config.TlsPolicy;
+import io.leme.machinery.pki.IdentityFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Reads the flags for TLS handshakes.
+final class TlsOptions {
+
+    /// RFC 7540 asks for one of these, and kube-apiserver does not start without.
+    private static final List<CipherSuite> FOR_HTTP2 =
+            List.of(
+                    CipherSuite.TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,
+                    CipherSuite.TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256);
+
+    private TlsOptions() {}
+
+    static TlsPolicy policy(CommandLine line) {
+        boolean http2 = !line.isOn("--disable-http2-serving");
+        List<CipherSuite> suites = suites(line);
+        boolean tls12 = acceptsTls12(line);
+        if (tls12 && http2 && Collections.disjoint(suites, FOR_HTTP2)) {
+            line.problem(
+                    "--tls-cipher-suites: HTTP/2 needs %s or %s"
+                            .formatted(FOR_HTTP2.getFirst(), FOR_HTTP2.getLast()));
+        }
+        return new TlsPolicy(tls12 ? suites : List.of(), keyExchanges(line), http2);
+    }
+
+    private static boolean acceptsTls12(CommandLine line) {
+        String version = line.text("--tls-min-version");
+        switch (version) {
+            case "", "VersionTLS12", "VersionTLS13" -> {}
+            case "VersionTLS10", "VersionTLS11" ->
+                    line.problem("--tls-min-version: no version before TLS 1.2 is served");
+            default -> line.problem("--tls-min-version: unknown tls version \"" + version + "\"");
+        }
+        return !version.equals("VersionTLS13");
+    }
+
+    private static List<CipherSuite> suites(CommandLine line) {
+        List<String> names = line.list("--tls-cipher-suites");
+        if (names.isEmpty()) {
+            return TlsPolicy.STANDARD.tls12();
+        }
+        Map<CipherSuite.Grade, List<CipherSuite>> byGrade = new EnumMap<>(CipherSuite.Grade.class);
+        for (String name : names) {
+            Optional<CipherSuite> suite = CipherSuite.named(name);
+            if (suite.isEmpty()) {
+                line.problem(
+                        "--tls-cipher-suites: Cipher suite %s not supported or doesn't exist"
+                                .formatted(name));
+            } else {
+                byGrade.computeIfAbsent(suite.get().grade(), _ -> new ArrayList<>())
+                        .add(suite.get());
+            }
+        }
+        List<CipherSuite> offered = new ArrayList<>();
+        byGrade.forEach((grade, suites) -> {
+            switch (grade) {
+                case TLS_13 -> {}
+                case AEAD, CBC -> offered.addAll(suites);
+                case INSECURE -> {
+                    offered.addAll(suites);
+                    line.warn("--tls-cipher-suites has insecure cipher suites: " + suites);
+                }
+                case NEVER_OFFERED ->
+                        line.warn(
+                                "--tls-cipher-suites has broken cipher suites, which are"
+                                        + " not offered: "
+                                        + suites);
+            }
+        });
+        return offered;
+    }
+
+    private static List<KeyExchange> keyExchanges(CommandLine line) {
+        List<KeyExchange> chosen = new ArrayList<>();
+        for (String id : line.list("--tls-curve-preferences")) {
+            Optional<KeyExchange> known =
+                    Stream.of(KeyExchange.values())
+                            .filter(each -> id.equals(String.valueOf(each.id())))
+                            .findFirst();
+            if (known.isEmpty()) {
+                line.problem(
+                        "--tls-curve-preferences: curve preference " + id + " is not supported");
+            } else if (chosen.contains(known.get())) {
+                line.problem("--tls-curve-preferences: duplicate curve preference " + id);
+            }
+            known.ifPresent(chosen::add);
+        }
+        return chosen;
+    }
+
+    static List<SniCertificate> sniCertificates(CommandLine line) {
+        List<SniCertificate> certificates = new ArrayList<>();
+        for (String value : line.all("--tls-sni-cert-key")) {
+            String[] parts = value.split(":", 2);
+            List<String> files = words(parts[0]);
+            List<String> names = parts.length > 1 ? words(parts[1]) : List.of();
+            if (files.size() != 2 || files.contains("") || names.contains("")) {
+                line.problem(
+                        "--tls-sni-cert-key: " + value + " is not of the form CERT,KEY[:NAME,...]");
+            } else {
+                certificates.add(
+                        new SniCertificate(
+                                new IdentityFiles(path(files.getFirst()), path(files.getLast())),
+                                names));
+            }
+        }
+        return certificates;
+    }
+
+    private static List<String> words(String text) {
+        return Stream.of(text.split(",", -1)).map(String::strip).toList();
+    }
+
+    private static Path path(String file) {
+        return Path.of(file).toAbsolutePath().normalize();
+    }
+}

@@ -1,0 +1,102 @@
+package io.leme.store.cli.snapshot;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.UsageException;
+import io.leme.store.apply.StateRestore;
+import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.offline.SnapshotFile;
+import io.leme.store.offline.SnapshotStatus;
+import io.leme.store.offline.etcd.EtcdSnapshot;
+import io.leme.store.rpc.SnapshotDownload;
+import io.leme.store.storage.StorageException;
+import io.leme.store.storage.UnknownFormatException;
+import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Runs the subcommands of `leme snapshot` and `leme import`.
+public final class SnapshotCommands {
+    private SnapshotCommands() {}
+
+    /// @return 2 for invalid flags, and 1 after a failure
+    public static int run(CommandSpec command, List<String> arguments) {
+        return CommandLine.run(command, arguments, SnapshotCommands::execute);
+    }
+
+    private static int execute(CommandLine line) {
+        try {
+            return switch (line.command().name()) {
+                case "snapshot save" -> save(line);
+                case "snapshot status" -> status(line);
+                case "snapshot restore" -> new RestoreCommand(line).run();
+                case "snapshot verify" -> new VerifyBackupCommand(new BackupOptions(line)).run();
+                case "snapshot log" -> new LogCommand(line, isJson(line)).run();
+                case "import etcd-snapshot" -> importEtcd(line);
+                default -> throw new IllegalStateException(line.command().name());
+            };
+        } catch (InvalidSettingsException invalid) {
+            throw new UsageException(invalid.problems());
+        } catch (IOException | UnknownFormatException | StorageException failure) {
+            System.err.println(line.name("leme") + ": " + describe(failure));
+            return 1;
+        }
+    }
+
+    private static int save(CommandLine line) throws IOException {
+        Path file = Path.of(line.operands().getFirst());
+        Path draft = file.resolveSibling(file.getFileName() + ".part");
+        try {
+            SnapshotDownload.ofFirstAvailable(new ClientOptions(line, System.getenv()).members())
+                    .to(draft);
+            new SnapshotFile(draft).verify();
+            DurableFiles.move(draft, file);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+        System.out.println("Snapshot saved at " + file);
+        return 0;
+    }
+
+    private static int status(CommandLine line) throws IOException {
+        boolean json = isJson(line);
+        var file = new SnapshotFile(Path.of(line.operands().getFirst()));
+        var status =
+                SnapshotStatus.of(file, BackupOptions.content(file, false), RocksBackend::open);
+        System.out.println(status.text(json));
+        return 0;
+    }
+
+    private static int importEtcd(CommandLine line) throws IOException {
+        var file = new SnapshotFile(Path.of(line.operands().getFirst()));
+        var source = new EtcdSnapshot(file, !line.isOn("--skip-hash-check"), RocksBackend::open);
+        var hash =
+                DataDirectoryOptions.builder(line)
+                        .build(source.withoutAlarms(), StateRestore.DEFAULT);
+        System.out.println("imported revision " + hash.revision());
+        return 0;
+    }
+
+    /// `simple` is etcdctl's name for `text`.
+    private static boolean isJson(CommandLine line) {
+        if (!line.text("--output").matches("(?i)text|simple|json")) {
+            line.problem("--output", "is neither text nor json");
+        }
+        return line.text("--output").equalsIgnoreCase("json");
+    }
+
+    private static String describe(Exception failure) {
+        return switch (failure) {
+            case NoSuchFileException missing -> missing.getFile() + " does not exist";
+            case AccessDeniedException denied -> "no permission for " + denied.getFile();
+            case StorageException storage when storage.getCause() instanceof Exception cause ->
+                    storage.getMessage() + ": " + describe(cause);
+            default -> String.valueOf(failure.getMessage());
+        };
+    }
+}
