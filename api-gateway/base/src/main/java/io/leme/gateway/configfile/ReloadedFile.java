@@ -43,9 +43,12 @@ public final class ReloadedFile<T> implements Supplier<T> {
         this.value = reader.apply(Optional.empty());
     }
 
-    /// For a value that the caller has just read from the files, which may be pipes.
+    /// For a value that the caller has just read from the files. The first check reads them again,
+    /// because they may have changed since.
     public static <T> ReloadedFile<T> startingWith(T first, Supplier<T> reader, Path... files) {
-        return new ReloadedFile<>(before -> before.isEmpty() ? first : reader.get(), files);
+        var file = new ReloadedFile<T>(before -> before.isEmpty() ? first : reader.get(), files);
+        file.contents = List.of();
+        return file;
     }
 
     public static ReloadedFile<List<X509Certificate>> certificates(Path file) {
@@ -104,7 +107,9 @@ public final class ReloadedFile<T> implements Supplier<T> {
             value = reader.apply(Optional.of(previous));
             contents = now;
             lastError = "";
-            LOG.info("Reloaded {}", files.getFirst());
+            if (!value.equals(previous)) {
+                LOG.info("Reloaded {}", files.getFirst());
+            }
         } catch (ConfigFileException | PkiException wrong) {
             if (!lastError.equals(wrong.getMessage())) {
                 lastError = String.valueOf(wrong.getMessage());

@@ -78,6 +78,10 @@ public final class ClientKubeconfig {
         return new ClientKubeconfig(entries, context.get());
     }
 
+    public boolean userHas(String field) {
+        return user.at(field).isPresent();
+    }
+
     public String clusterName() {
         return context.at("cluster").text();
     }

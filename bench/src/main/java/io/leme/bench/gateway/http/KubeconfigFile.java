@@ -1,124 +1,72 @@
 package io.leme.bench.gateway.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.leme.common.tls.Identity;
+import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.kubeconfig.ClientKubeconfig;
+import io.leme.gateway.kubeconfig.KubeconfigCluster;
+import io.leme.gateway.webhook.WebhookUser;
+import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/// Reads the current context of a kubeconfig, as `kubectl` does: inline data precedes files, and
-/// paths are relative to the kubeconfig.
+/// Converts the current context of a kubeconfig to an [ApiEndpoint].
 public final class KubeconfigFile {
-    private static final YAMLMapper YAML = new YAMLMapper();
-
     /// Credentials that need another program or protocol.
     private static final List<String> UNSUPPORTED_CREDENTIALS =
             List.of("exec", "auth-provider", "username");
 
-    private final Path file;
-    private final JsonNode config;
-
-    private KubeconfigFile(Path file, JsonNode config) {
-        this.file = file;
-        this.config = config;
-    }
+    private KubeconfigFile() {}
 
     /// @throws IOException if the file or one that it names can't be read, or lacks something
     public static ApiEndpoint read(Path file) throws IOException {
-        String text = text(file);
         try {
-            return new KubeconfigFile(file, YAML.readTree(text)).endpoint();
-        } catch (JsonProcessingException invalid) {
-            throw new IOException(file + " is not YAML: " + invalid.getOriginalMessage(), invalid);
+            return endpoint(ClientKubeconfig.read(List.of(file), ""));
+        } catch (ConfigFileException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
         } catch (IllegalArgumentException invalid) {
             throw new IOException(file + ": " + invalid.getMessage(), invalid);
         }
     }
 
-    private ApiEndpoint endpoint() throws IOException {
-        JsonNode context = named("context", config.path("current-context").asText(""));
-        String clusterName = context.path("cluster").asText("");
-        JsonNode cluster = named("cluster", clusterName);
-        JsonNode user =
-                context.hasNonNull("user")
-                        ? named("user", context.path("user").asText(""))
-                        : MissingNode.getInstance();
+    private static ApiEndpoint endpoint(ClientKubeconfig config) throws IOException {
         for (String credentials : UNSUPPORTED_CREDENTIALS) {
-            if (user.hasNonNull(credentials)) {
+            if (config.userHas(credentials)) {
                 throw new IllegalArgumentException(
                         "only client certificates and tokens are supported, not " + credentials);
             }
         }
-        URI url = URI.create(cluster.path("server").asText(""));
-        return new ApiEndpoint(clusterName, url, trust(cluster, url), client(user), token(user));
-    }
-
-    /// The element of a list such as `clusters`.
-    private JsonNode named(String kind, String name) {
-        for (JsonNode each : config.path(kind + "s")) {
-            if (each.path("name").asText("").equals(name)) {
-                return each.path(kind);
-            }
+        KubeconfigCluster cluster = config.cluster();
+        WebhookUser user = config.credentials(Optional.empty());
+        Optional<Identity> client = user.identity().get();
+        if (client.isEmpty()
+                && (config.userHas("client-key") || config.userHas("client-key-data"))) {
+            throw new IllegalArgumentException("a client key needs its certificate");
         }
-        throw new IllegalArgumentException("there is no %s '%s'".formatted(kind, name));
+        String token = user.authorization().value().replaceFirst("^Bearer ", "");
+        var trust =
+                new ApiEndpoint.ServerTrust(
+                        cluster.authorities()
+                                .map(KubeconfigFile::pem)
+                                .filter(pem -> !pem.isEmpty()),
+                        cluster.serverName().isEmpty()
+                                ? cluster.server().host()
+                                : cluster.serverName(),
+                        cluster.authorities().isEmpty());
+        return new ApiEndpoint(
+                config.clusterName(),
+                URI.create(cluster.server().toString()),
+                trust,
+                client.map(own ->
+                        new ApiEndpoint.Certificate(pem(own.chain()), PemFiles.text(own.key()))),
+                Optional.of(token).filter(text -> !text.isEmpty()));
     }
 
-    private ApiEndpoint.ServerTrust trust(JsonNode cluster, URI url) throws IOException {
-        String host = url.getHost() == null ? "" : ApiEndpoint.withoutBrackets(url.getHost());
-        return new ApiEndpoint.ServerTrust(
-                pem(cluster, "certificate-authority"),
-                cluster.path("tls-server-name").asText(host),
-                cluster.path("insecure-skip-tls-verify").asBoolean(false));
-    }
-
-    private Optional<ApiEndpoint.Certificate> client(JsonNode user) throws IOException {
-        Optional<String> chain = pem(user, "client-certificate");
-        Optional<String> key = pem(user, "client-key");
-        if (chain.isPresent() != key.isPresent()) {
-            throw new IllegalArgumentException(
-                    "a client certificate needs its key, and a key its certificate");
-        }
-        return chain.map(text -> new ApiEndpoint.Certificate(text, key.orElseThrow()));
-    }
-
-    private Optional<String> token(JsonNode user) throws IOException {
-        Optional<String> inFile = namedFile(user, "tokenFile").map(String::strip);
-        String inline = user.path("token").asText("");
-        return inFile.or(() -> Optional.of(inline).filter(text -> !text.isEmpty()));
-    }
-
-    private Optional<String> pem(JsonNode from, String field) throws IOException {
-        String data = from.path(field + "-data").asText("");
-        if (data.isEmpty()) {
-            return namedFile(from, field);
-        }
-        try {
-            byte[] decoded = Base64.getDecoder().decode(data.strip());
-            return Optional.of(new String(decoded, StandardCharsets.ISO_8859_1));
-        } catch (IllegalArgumentException malformed) {
-            throw new IllegalArgumentException(field + "-data is not base64", malformed);
-        }
-    }
-
-    private Optional<String> namedFile(JsonNode from, String field) throws IOException {
-        String name = from.path(field).asText("");
-        return name.isEmpty()
-                ? Optional.empty()
-                : Optional.of(text(file.toAbsolutePath().resolveSibling(name)));
-    }
-
-    private static String text(Path file) throws IOException {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new IOException(file + " can't be read", e);
-        }
+    private static String pem(List<X509Certificate> certificates) {
+        return certificates.stream().map(PemFiles::text).collect(Collectors.joining());
     }
 }

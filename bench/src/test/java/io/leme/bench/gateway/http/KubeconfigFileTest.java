@@ -3,13 +3,19 @@ package io.leme.bench.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +25,19 @@ class KubeconfigFileTest {
     private static final String SERVER = "server: https://127.0.0.1:6443";
 
     @TempDir private Path directory;
+
+    private static String authority;
+    private static String certificate;
+    private static String key;
+
+    @BeforeAll
+    static void issue(@TempDir Path folder) throws IOException {
+        var keys = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
+        IdentityFiles client = keys.identity("a", CertificateProfile.client("a"));
+        authority = Files.readString(keys.authorityCertificate());
+        certificate = Files.readString(client.certificate());
+        key = Files.readString(client.key());
+    }
 
     @Test
     void theCurrentContextIsRead() throws IOException {
@@ -52,34 +71,30 @@ class KubeconfigFileTest {
     }
 
     @Test
-    void inlineDataPrecedesFiles() throws IOException {
-        Files.writeString(directory.resolve("other.crt"), "other");
-
+    void inlineDataIsRead() throws IOException {
         ApiEndpoint endpoint =
                 read(
                         """
                         server: https://localhost
-                            certificate-authority: other.crt
                             certificate-authority-data: %s\
                         """
-                                .formatted(base64("authority")),
+                                .formatted(base64(authority)),
                         """
                         client-certificate-data: %s
                             client-key-data: %s\
                         """
-                                .formatted(base64("certificate"), base64("key")));
+                                .formatted(base64(certificate), base64(key)));
 
         assertThat(endpoint.trust())
-                .isEqualTo(
-                        new ApiEndpoint.ServerTrust(Optional.of("authority"), "localhost", false));
-        assertThat(endpoint.client()).contains(new ApiEndpoint.Certificate("certificate", "key"));
+                .isEqualTo(new ApiEndpoint.ServerTrust(Optional.of(authority), "localhost", false));
+        assertThat(endpoint.client()).contains(new ApiEndpoint.Certificate(certificate, key));
         assertThat(endpoint.port()).isEqualTo(443);
     }
 
     @Test
     void filesAreRelativeToTheKubeconfig() throws IOException {
-        Files.writeString(directory.resolve("a.crt"), "certificate");
-        Files.writeString(directory.resolve("a.key"), "key");
+        Files.writeString(directory.resolve("a.crt"), certificate);
+        Files.writeString(directory.resolve("a.key"), key);
         Files.writeString(directory.resolve("token"), "from the file\n");
 
         ApiEndpoint endpoint =
@@ -93,7 +108,7 @@ class KubeconfigFileTest {
                         """
                                 .formatted(directory.resolve("a.key")));
 
-        assertThat(endpoint.client()).contains(new ApiEndpoint.Certificate("certificate", "key"));
+        assertThat(endpoint.client()).contains(new ApiEndpoint.Certificate(certificate, key));
         assertThat(endpoint.token()).contains("from the file");
     }
 
@@ -103,12 +118,12 @@ class KubeconfigFileTest {
             textBlock =
                     """
                     server: http://127.0.0.1:8080 | token: x                    | https URL
-                    tls-server-name: a            | token: x                    | https URL
+                    tls-server-name: a            | token: x                    | server: Required
                     server: https://127.0.0.1     | exec: {command: aws}        | not exec
-                    server: https://127.0.0.1     | client-certificate-data: YQ== | needs its key
-                    server: https://127.0.0.1     | client-key-data: '?'        | not base64
-                    server: https://127.0.0.1     | client-key: missing.key     | missing.key can't be read
-                    server: [                     | token: x                    | is not YAML
+                    server: https://127.0.0.1     | client-certificate-data: YQ== | holds no certificate
+                    server: https://127.0.0.1     | client-key-data: 'a'        | not Base64
+                    server: https://127.0.0.1     | client-key: missing.key     | missing.key does not exist
+                    server: [                     | token: x                    | yaml: line
                     """)
     void whatIsWrongIsReportedWithTheFile(String cluster, String user, String problem) {
         assertThatThrownBy(() -> read(cluster, user))
@@ -120,7 +135,7 @@ class KubeconfigFileTest {
     @Test
     void aMissingContextIsNamed() {
         assertThatThrownBy(() -> read("current-context: gone\n"))
-                .hasMessageContaining("there is no context 'gone'");
+                .hasMessageContaining("there is no context \"gone\"");
     }
 
     private ApiEndpoint read(String cluster, String user) throws IOException {
