@@ -77,6 +77,7 @@
     <micrometer.version>1.18.0</micrometer.version>
     <!-- One Netty for gRPC and Armeria: both were built against this one. -->
     <netty.version>4.2.22.Final</netty.version>
+    <nimbus-jose.version>10.10</nimbus-jose.version>
     <!-- The newest whose gRPC sender, on the gRPC that is here anyway, is published. -->
     <opentelemetry.version>1.63.0</opentelemetry.version>
     <picocli.version>4.7.7</picocli.version>
@@ -322,6 +323,11 @@
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus-jose.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

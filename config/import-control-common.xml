@@ -15,6 +15,7 @@
   <allow pkg="org.slf4j"/>
 
   <subpackage name="jwt">
+    <allow pkg="com.nimbusds.jose"/>
     <allow pkg="javax.crypto"/>
     <allow pkg="com.fasterxml.jackson"/>
   </subpackage>
@@ -37,6 +38,7 @@
   </subpackage>
 
   <subpackage name="tls">
+    <allow pkg="org.bouncycastle"/>
     <allow pkg="io.leme.common.pem"/>
   </subpackage>
 

@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Issues and verifies service account tokens, which are JSON web tokens (RFC 7519). A token is
 /// valid if it has not expired, is issued for one of the accepted audiences, and its account and
@@ -38,8 +40,10 @@ public final class ServiceAccountTokens implements Authenticator {
     private final InstantSource clock;
     private final Supplier<UUID> ids;
     private final TokenSubjects subjects;
-    private final Optional<String> keyId;
     private final SignedPayloads signed;
+
+    /// Computed for the first token, because it takes a signature, which would delay the start.
+    private volatile @Nullable Map<String, String> header;
 
     /// @param ids generates the ids of tokens
     public ServiceAccountTokens(
@@ -53,7 +57,6 @@ public final class ServiceAccountTokens implements Authenticator {
         this.clock = clock;
         this.ids = ids;
         this.subjects = new TokenSubjects(objects, clock);
-        this.keyId = keys.id();
         this.signed = new SignedPayloads(clock);
     }
 
@@ -98,7 +101,12 @@ public final class ServiceAccountTokens implements Authenticator {
                 .add(
                         "authentication.kubernetes.io/issued-credential-id",
                         "JTI=" + payload.path("jti").asText());
-        return keys.sign(keyId, payload.toString());
+        Map<String, String> known = header;
+        if (known == null) {
+            known = keys.header();
+            header = known;
+        }
+        return keys.sign(known, payload.toString());
     }
 
     private ObjectNode payload(ServiceAccountClaims claims) {

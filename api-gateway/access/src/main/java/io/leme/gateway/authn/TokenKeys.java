@@ -8,7 +8,6 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /// The keys of service account tokens.
 ///
@@ -19,18 +18,18 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
         verifying = List.copyOf(verifying);
     }
 
-    /// The id of the public key that verifies new tokens; empty if there is none.
-    Optional<String> id() {
-        JsonWebToken sample = JsonWebToken.parse(sign(Optional.empty(), "{}")).orElseThrow();
+    /// The header of new tokens: the id of the public key that verifies them, if there is one.
+    Map<String, String> header() {
+        JsonWebToken sample = JsonWebToken.parse(sign(Map.of(), "{}")).orElseThrow();
         return verifying.stream()
                 .filter(key -> TokenSignatures.isSignedBy(sample, key, ""))
                 .findFirst()
-                .map(JsonWebKeys::id);
+                .map(key -> Map.of("kid", JsonWebKeys.id(key)))
+                .orElse(Map.of());
     }
 
     /// Returns a token with this payload.
-    String sign(Optional<String> keyId, String payload) {
-        Map<String, String> header = keyId.map(id -> Map.of("kid", id)).orElse(Map.of());
+    String sign(Map<String, String> header, String payload) {
         try {
             return JsonWebToken.sign(SigningAlgorithm.of(signing), signing, header, payload);
         } catch (GeneralSecurityException e) {

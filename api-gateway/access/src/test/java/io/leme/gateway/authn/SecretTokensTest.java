@@ -140,6 +140,6 @@ class SecretTokensTest {
     }
 
     private String signed(String payload) {
-        return keys.sign(Optional.empty(), payload);
+        return keys.sign(Map.of(), payload);
     }
 }

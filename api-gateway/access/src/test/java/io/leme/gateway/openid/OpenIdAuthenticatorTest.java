@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.Signature;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -271,12 +270,10 @@ class OpenIdAuthenticatorTest {
         String header = "{\"alg\":\"%s\",\"kid\":\"%s\"}".formatted(algorithm, id);
         String text = encoded(header) + "." + encoded(payload.toString());
         try {
-            Signature signature = SigningAlgorithm.valueOf(algorithm).signature();
-            signature.initSign(keys.getPrivate());
-            signature.update(text.getBytes(StandardCharsets.US_ASCII));
-            return text
-                    + "."
-                    + Base64.getUrlEncoder().withoutPadding().encodeToString(signature.sign());
+            byte[] signature =
+                    SigningAlgorithm.valueOf(algorithm)
+                            .sign(keys.getPrivate(), text.getBytes(StandardCharsets.US_ASCII));
+            return text + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
         } catch (GeneralSecurityException broken) {
             throw new AssertionError(broken);
         }

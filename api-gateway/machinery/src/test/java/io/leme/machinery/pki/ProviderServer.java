@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
@@ -139,10 +138,9 @@ public final class ProviderServer implements AutoCloseable {
                 base64.encodeToString(JsonText.compact(yaml("alg: " + algorithm)))
                         + "."
                         + base64.encodeToString(JsonText.compact(payload));
-        Signature signature = algorithm.signature();
-        signature.initSign(identity.key());
-        signature.update(text.getBytes(UTF_8));
-        return text + "." + base64.encodeToString(signature.sign());
+        return text
+                + "."
+                + base64.encodeToString(algorithm.sign(identity.key(), text.getBytes(UTF_8)));
     }
 
     public static ObjectNode yaml(String text) {

@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A JSON Web Token in compact form (RFC 7519). Nothing in it can be trusted before [#isSignedBy]
-/// has said so.
+/// returns true.
+///
+/// The parser of Nimbus is not used, because it skips characters that are not Base64.
 public final class JsonWebToken {
     private static final int PARTS = 3;
     private static final JsonMapper JSON =

@@ -1,38 +1,54 @@
 package io.leme.common.jwt;
 
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.JWSVerifier;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.MACVerifier;
+import com.nimbusds.jose.crypto.RSASSASigner;
+import com.nimbusds.jose.crypto.RSASSAVerifier;
+import com.nimbusds.jose.crypto.opts.AllowWeakRSAKey;
+import com.nimbusds.jose.util.Base64URL;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.Key;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.interfaces.ECKey;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAKey;
-import java.security.spec.MGF1ParameterSpec;
-import java.security.spec.PSSParameterSpec;
+import java.security.interfaces.RSAPrivateKey;
+import java.security.interfaces.RSAPublicKey;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
-/// The algorithms of signed tokens (RFC 7518, RFC 8037).
+/// The algorithms of signed tokens (RFC 7518, RFC 8037), computed by Nimbus JOSE+JWT.
 public enum SigningAlgorithm {
-    RS256(Family.RSA, "SHA256withRSA"),
-    RS384(Family.RSA, "SHA384withRSA"),
-    RS512(Family.RSA, "SHA512withRSA"),
-    ES256(Family.ECDSA, "SHA256withECDSAinP1363Format"),
-    ES384(Family.ECDSA, "SHA384withECDSAinP1363Format"),
-    ES512(Family.ECDSA, "SHA512withECDSAinP1363Format"),
-    PS256(Family.RSA_PSS, "SHA-256"),
-    PS384(Family.RSA_PSS, "SHA-384"),
-    PS512(Family.RSA_PSS, "SHA-512"),
-    EDDSA(Family.EDDSA, "Ed25519"),
-    HS256(Family.HMAC, "HmacSHA256"),
-    HS384(Family.HMAC, "HmacSHA384"),
-    HS512(Family.HMAC, "HmacSHA512");
+    RS256,
+    RS384,
+    RS512,
+    ES256,
+    ES384,
+    ES512,
+    PS256,
+    PS384,
+    PS512,
+    EDDSA,
+    HS256,
+    HS384,
+    HS512;
 
     /// The values of the header `alg` that Kubernetes accepts.
     public static final List<String> RSA_AND_ECDSA =
@@ -40,22 +56,8 @@ public enum SigningAlgorithm {
                     .map(SigningAlgorithm::label)
                     .toList();
 
-    private enum Family {
-        RSA,
-        RSA_PSS,
-        ECDSA,
-        EDDSA,
-        HMAC
-    }
-
-    private final Family family;
-    private final String nameInJdk;
-
-    /// @param nameInJdk of the algorithm; for PSS, of its hash
-    SigningAlgorithm(Family family, String nameInJdk) {
-        this.family = family;
-        this.nameInJdk = nameInJdk;
-    }
+    /// The block size of SHA-256; that of the other hashes is larger.
+    private static final int HMAC_BLOCK_BYTES = 64;
 
     /// The name in the header of a token.
     public String label() {
@@ -87,63 +89,98 @@ public enum SigningAlgorithm {
 
     /// Whether this is an algorithm of RSA or ECDSA, and the key is of its kind and on its curve.
     public boolean fits(Key key) {
-        boolean isRsa = family == Family.RSA || family == Family.RSA_PSS;
-        return find(key).equals(Optional.of(isRsa ? RS256 : this));
+        return find(key).equals(Optional.of(isRsa() ? RS256 : this));
     }
 
     /// Whether the same secret signs and verifies.
     public boolean isSymmetric() {
-        return family == Family.HMAC;
+        return name().startsWith("HS");
     }
 
     /// The key of a symmetric algorithm.
     public Key secret(byte[] bytes) {
-        return new SecretKeySpec(bytes, nameInJdk);
+        return new SecretKeySpec(bytes, "HmacSHA" + name().substring(2));
     }
 
     /// @param key a private key, or the secret of a symmetric algorithm
     public byte[] sign(Key key, byte[] content) throws GeneralSecurityException {
-        if (isSymmetric()) {
-            Mac mac = Mac.getInstance(nameInJdk);
-            mac.init(key);
-            return mac.doFinal(content);
+        if (needsJdk(key)) {
+            Signature signature = jdkSignature();
+            signature.initSign((PrivateKey) key);
+            signature.update(content);
+            return signature.sign();
         }
-        Signature signature = signature();
-        signature.initSign((PrivateKey) key);
-        signature.update(content);
-        return signature.sign();
+        try {
+            JWSSigner signer =
+                    switch (key) {
+                        case SecretKey secret -> new MACSigner(padded(secret));
+                        case ECPrivateKey ec -> new ECDSASigner(ec);
+                        // etcd and Kubernetes accept keys of fewer than 2048 bits.
+                        case RSAPrivateKey rsa ->
+                                new RSASSASigner(rsa, Set.of(AllowWeakRSAKey.getInstance()));
+                        default -> throw new InvalidKeyException("wrong key type for " + label());
+                    };
+            return signer.sign(new JWSHeader(JWSAlgorithm.parse(name())), content).decode();
+        } catch (JOSEException e) {
+            throw new InvalidKeyException(e.getMessage(), e);
+        }
     }
 
     /// @param key a public key, or the secret of a symmetric algorithm
     /// @throws GeneralSecurityException if the key or the signature is of another kind or size
     public boolean verifies(Key key, byte[] content, byte[] signed)
             throws GeneralSecurityException {
-        if (isSymmetric() != (key instanceof SecretKey)) {
-            throw new InvalidKeyException("the key is not one of " + label());
+        if (needsJdk(key) && key instanceof PublicKey open) {
+            Signature signature = jdkSignature();
+            signature.initVerify(open);
+            signature.update(content);
+            return signature.verify(signed);
         }
-        if (isSymmetric()) {
-            return MessageDigest.isEqual(sign(key, content), signed);
+        try {
+            JWSVerifier verifier =
+                    switch (key) {
+                        case SecretKey secret -> new MACVerifier(padded(secret));
+                        case ECPublicKey ec -> new ECDSAVerifier(ec);
+                        case RSAPublicKey rsa -> new RSASSAVerifier(rsa);
+                        default -> throw new InvalidKeyException("wrong key type for " + label());
+                    };
+            var header = new JWSHeader(JWSAlgorithm.parse(name()));
+            return verifier.verify(header, content, decoded(signed));
+        } catch (JOSEException e) {
+            throw new InvalidKeyException(e.getMessage(), e);
         }
-        Signature signature = signature();
-        signature.initVerify((PublicKey) key);
-        signature.update(content);
-        return signature.verify(signed);
     }
 
-    /// Returns an uninitialized [Signature]; not for HMAC. The salt of PSS is as long as the hash.
-    public Signature signature() throws GeneralSecurityException {
-        if (family != Family.RSA_PSS) {
-            return Signature.getInstance(nameInJdk);
-        }
-        int saltBytes = MessageDigest.getInstance(nameInJdk).getDigestLength();
-        Signature signature = Signature.getInstance("RSASSA-PSS");
-        signature.setParameter(
-                new PSSParameterSpec(
-                        nameInJdk,
-                        "MGF1",
-                        new MGF1ParameterSpec(nameInJdk),
-                        saltBytes,
-                        PSSParameterSpec.TRAILER_FIELD_BC));
-        return signature;
+    /// Nimbus refuses short secrets, which etcd and kubeadm use. HMAC pads a secret with zeros to
+    /// its block size (RFC 2104), so this gives the same signatures.
+    private static byte[] padded(SecretKey secret) {
+        byte[] bytes = secret.getEncoded();
+        return Arrays.copyOf(bytes, Math.max(bytes.length, HMAC_BLOCK_BYTES));
+    }
+
+    /// Bypasses the constant-time Base64 of Nimbus, which would add a quarter to the time of a
+    /// verification. The store verifies a token for each request.
+    private static Base64URL decoded(byte[] signature) {
+        return new Base64URL(Base64.getUrlEncoder().withoutPadding().encodeToString(signature)) {
+            @Override
+            public byte[] decode() {
+                return signature;
+            }
+        };
+    }
+
+    private boolean isRsa() {
+        return name().startsWith("RS") || name().startsWith("PS");
+    }
+
+    /// Nimbus needs another library for Ed25519. It also refuses a key on the curve of another
+    /// algorithm, with which a store may be configured.
+    private boolean needsJdk(Key key) {
+        return this == EDDSA || (name().startsWith("ES") && !fits(key));
+    }
+
+    private Signature jdkSignature() throws GeneralSecurityException {
+        return Signature.getInstance(
+                this == EDDSA ? "Ed25519" : "SHA" + name().substring(2) + "withECDSAinP1363Format");
     }
 }

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Key;
-import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.SignatureException;
 import java.util.Optional;
 
 /// The keys of one signature method, which sign and verify tokens.
@@ -60,13 +60,24 @@ public record JwtKeys(SigningAlgorithm method, Optional<Key> signing, Key verify
         byte[] sample = {1, 2, 3};
         try {
             if (signing.isEmpty()) {
-                method.signature().initVerify((PublicKey) verifying);
+                testVerifyingKey(sample);
             } else if (!method.verifies(verifying, sample, method.sign(signing.get(), sample))) {
                 throw new IOException("the keys do not belong together");
             }
         } catch (GeneralSecurityException unusable) {
             throw new IOException(
-                    "the keys are of no use for " + method.label() + ": " + unusable.getMessage());
+                    "the keys cannot be used with "
+                            + method.label()
+                            + ": "
+                            + unusable.getMessage());
+        }
+    }
+
+    private void testVerifyingKey(byte[] sample) throws GeneralSecurityException {
+        try {
+            var _ = method.verifies(verifying, sample, sample);
+        } catch (SignatureException _) {
+            // The key was accepted, and the sample is no signature.
         }
     }
 }

@@ -10,6 +10,7 @@ import io.leme.gateway.http.Routes;
 import io.leme.machinery.codec.JsonText;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// The documents by which others verify service account tokens without asking the gateway (OpenID
 /// Connect Discovery): the name of the issuer and its public keys.
@@ -36,20 +37,19 @@ public final class IssuerDiscovery {
         tokens.algorithms().forEach(issuer.putArray("id_token_signing_alg_values_supported")::add);
         return Map.of(
                 ISSUER_PATH,
-                document(ISSUER_PATH, "application/json", issuer),
+                document(ISSUER_PATH, "application/json", () -> issuer),
                 KEYS_PATH,
-                document(KEYS_PATH, "application/jwk-set+json", tokens.publicKeys()));
+                document(KEYS_PATH, "application/jwk-set+json", tokens::publicKeys));
     }
 
-    private static Handler document(String path, String contentType, ObjectNode content) {
+    private static Handler document(String path, String contentType, Supplier<ObjectNode> content) {
         List<HttpField> fields =
                 List.of(
                         new HttpField("content-type", contentType),
                         new HttpField("cache-control", "public, max-age=3600"));
-        byte[] body = JsonText.compact(content);
         return exchange -> {
             Routes.requireDocument(path, exchange.info());
-            return new Reply.Full(200, fields, body);
+            return new Reply.Full(200, fields, JsonText.compact(content.get()));
         };
     }
 }
