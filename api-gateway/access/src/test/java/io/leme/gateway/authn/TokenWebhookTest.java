@@ -220,7 +220,7 @@ class TokenWebhookTest {
                     """
                     exec: {command: login} | users[0].user.exec: Forbidden
                     client-certificate: provider/peer.crt | client-key: Required
-                    client-certificate-data: bm8= | does not hold
+                    client-certificate-data: bm8= | holds no
                     tokenFile: gone | gone does not exist
                     """)
     void mistakesAreNamed(String user, String error) {

@@ -1,5 +1,6 @@
 package io.leme.gateway.telemetry;
 
+import io.leme.common.process.ProcessMetric;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Gauge;
@@ -38,11 +39,6 @@ record MetricFamilies(PrometheusRegistry registry) {
                 .labelNames(labels)
                 .withoutExemplars()
                 .register(registry);
-    }
-
-    /// A gauge that is read at each scrape.
-    void observe(String name, String help, DoubleSupplier value) {
-        observeValues(name, help, series -> series.call(value.getAsDouble()));
     }
 
     /// A gauge whose series are reported at each scrape.
@@ -86,5 +82,14 @@ record MetricFamilies(PrometheusRegistry registry) {
                 .classicUpperBounds(bounds)
                 .withoutExemplars()
                 .register(registry);
+    }
+
+    void observe(ProcessMetric metric) {
+        DoubleSupplier value = metric.value();
+        if (metric.isCounter()) {
+            observeCounts(metric.name(), metric.help(), series -> series.call(value.getAsDouble()));
+        } else {
+            observeValues(metric.name(), metric.help(), series -> series.call(value.getAsDouble()));
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.gateway.telemetry;
 
+import io.leme.common.process.ProcessMetric;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -28,7 +29,7 @@ final class ProbeMetrics {
                         "name",
                         "type",
                         "status");
-        ProcessGauges.registerStartTime(families);
+        families.observe(ProcessMetric.START_TIME);
     }
 
     void record(String probe, String check, boolean passed) {

@@ -1,5 +1,6 @@
 package io.leme.gateway.telemetry;
 
+import io.leme.common.process.ProcessMetric;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -76,7 +77,7 @@ public final class RequestMetrics {
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         MetricFamilies families = families();
-        ProcessGauges.register(families);
+        ProcessMetric.all().forEach(families::observe);
         sli =
                 families.histogram(
                         "apiserver_request_sli_duration_seconds",

@@ -119,7 +119,7 @@ class NamedFilesTest {
         for (String flag : ALL_FILES.split(" ", -1)) {
             if (flag.contains("@")) {
                 String wrong = ALL_FILES.replace(flag, flag.replaceFirst("@.*", "@text"));
-                assertThat(failureOfGateway(wrong)).as(flag).contains("text does not hold");
+                assertThat(failureOfGateway(wrong)).as(flag).contains("text holds no");
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.leme.machinery.pki;
 
 import io.leme.common.tls.Identity;
+import io.leme.common.tls.IdentityKeyManager;
 import io.leme.common.x509.ChainTrustManager;
 import io.leme.common.x509.ChainVerifier;
 import io.leme.common.x509.HandshakeTrustManager;

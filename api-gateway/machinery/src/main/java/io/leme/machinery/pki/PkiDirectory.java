@@ -4,7 +4,7 @@ import io.leme.common.tls.Identity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.security.cert.CertificateParsingException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import javax.naming.InvalidNameException;
-import javax.naming.ldap.LdapName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +109,7 @@ public final class PkiDirectory {
                 return Optional.of("it says other things than are needed now");
             }
             return Optional.empty();
-        } catch (PkiException e) {
+        } catch (PkiException | CertificateException e) {
             return Optional.of(Objects.requireNonNullElse(e.getMessage(), "it can't be read"));
         }
     }
@@ -132,15 +130,12 @@ public final class PkiDirectory {
                             .formatted(files.certificate(), files.key(), folder));
         }
 
-        Identity self = files.read();
+        Identity self = files.readPair();
         Instant end = self.certificate().getNotAfter().toInstant();
         if (end.isBefore(now)) {
             throw new PkiException(
                     "%s expired on %s: remove %s to start with a new authority"
                             .formatted(files.certificate(), end, folder));
-        }
-        if (!self.isPair()) {
-            throw new PkiException(files.key() + " does not belong to " + files.certificate());
         }
         return new CertificateAuthority(self, random);
     }
@@ -150,41 +145,27 @@ public final class PkiDirectory {
         AtomicFiles.writePublic(files.certificate(), PemFiles.text(identity.certificate()));
     }
 
-    private static boolean matches(X509Certificate certificate, CertificateProfile profile) {
+    private static boolean matches(X509Certificate certificate, CertificateProfile profile)
+            throws CertificateException {
+        CertificateSubject subject = CertificateSubject.of(certificate);
         return certificate.getPublicKey().getAlgorithm().equals(profile.keyKind().name())
                 && names(certificate).equals(new HashSet<>(profile.hosts()))
-                && subject(certificate, "CN").equals(Set.of(profile.commonName()))
-                && subject(certificate, "O").equals(Set.copyOf(profile.organizations()));
+                && subject.commonName().equals(profile.commonName())
+                && Set.copyOf(subject.organizations()).equals(Set.copyOf(profile.organizations()));
     }
 
-    private static Set<String> names(X509Certificate certificate) {
-        try {
-            Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            if (names == null) {
-                return Set.of();
-            }
-            return names.stream()
-                    .map(each -> canonical(String.valueOf(each.get(1))))
-                    .collect(Collectors.toSet());
-        } catch (CertificateParsingException e) {
-            throw new PkiException("a certificate's alternative names can't be read", e);
+    private static Set<String> names(X509Certificate certificate) throws CertificateException {
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        if (names == null) {
+            return Set.of();
         }
+        return names.stream()
+                .map(each -> canonical(String.valueOf(each.get(1))))
+                .collect(Collectors.toSet());
     }
 
     /// The JDK writes the IPv6 loopback address in full, but profiles use its short form.
     private static String canonical(String host) {
         return host.equals("0:0:0:0:0:0:0:1") ? "::1" : host;
-    }
-
-    private static Set<String> subject(X509Certificate certificate, String type) {
-        try {
-            return new LdapName(certificate.getSubjectX500Principal().getName())
-                    .getRdns().stream()
-                            .filter(each -> each.getType().equalsIgnoreCase(type))
-                            .map(each -> String.valueOf(each.getValue()))
-                            .collect(Collectors.toSet());
-        } catch (InvalidNameException e) {
-            throw new PkiException("a certificate's subject can't be read", e);
-        }
     }
 }

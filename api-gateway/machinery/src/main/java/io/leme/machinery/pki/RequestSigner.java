@@ -1,24 +1,21 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.tls.CertificateBuilder;
 import io.leme.common.tls.Identity;
 import java.io.IOException;
+import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
-import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
-import org.bouncycastle.cert.X509v3CertificateBuilder;
 
 /// Issues certificates for the keys of others, with the periods of validity that Kubernetes gives.
 public final class RequestSigner {
@@ -60,50 +57,45 @@ public final class RequestSigner {
         Instant end = (lifetime.compareTo(SHORT_LIFETIME) < 0 ? now : start).plus(lifetime);
         X500Name subject = CertifiedNames.subject(request.name());
         var builder =
-                new X509v3CertificateBuilder(
+                new CertificateBuilder(
                         X500Name.getInstance(issuer.getSubjectX500Principal().getEncoded()),
-                        CertificateAuthority.serialNumber(random),
-                        Date.from(start),
-                        Date.from(end.isBefore(issuerEnd) ? end : issuerEnd),
                         subject,
-                        SubjectPublicKeyInfo.getInstance(request.key().encoded()));
+                        request.key().encoded(),
+                        start,
+                        end.isBefore(issuerEnd) ? end : issuerEnd,
+                        random);
         try {
             addExtensions(builder, usages);
             if (!request.names().isEmpty()) {
                 // RFC 5280 wants the extension critical if the subject is empty.
-                builder.addExtension(
+                builder.extension(
                         Extension.subjectAlternativeName,
                         subject.size() == 0,
                         CertifiedNames.alternatives(request.names()));
             }
-        } catch (IOException e) {
+            return builder.sign(authority.key());
+        } catch (IOException | GeneralSecurityException e) {
             throw new PkiException(
-                    "a certificate for " + request.subject().commonName() + " failed", e);
+                    "can't create a certificate for " + request.subject().commonName(), e);
         }
-        return CertificateAuthority.sign(builder, authority.key(), random);
     }
 
-    private void addExtensions(X509v3CertificateBuilder builder, List<String> usages)
-            throws IOException {
+    private void addExtensions(CertificateBuilder builder, List<String> usages) throws IOException {
         int bits =
                 usages.stream()
                         .mapToInt(usage -> KEY_USAGES.getOrDefault(usage, 0))
                         .reduce(0, (a, b) -> a | b);
-        if (bits != 0) {
-            builder.addExtension(Extension.keyUsage, true, new KeyUsage(bits));
-        }
         KeyPurposeId[] purposes =
                 usages.stream()
                         .distinct()
                         .map(PURPOSES::get)
                         .filter(Objects::nonNull)
                         .toArray(KeyPurposeId[]::new);
-        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
-        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+        builder.keyUsage(bits).purposes(purposes).authority(false);
         // Without the authority's serial number, so that its certificate can be renewed.
         byte[] keyIdentifier = IssuerCheck.ownKey(authority.certificate());
         if (keyIdentifier != null) {
-            builder.addExtension(
+            builder.extension(
                     Extension.authorityKeyIdentifier,
                     false,
                     new AuthorityKeyIdentifier(keyIdentifier));

@@ -101,7 +101,7 @@ class DialledServersTest {
         assertThatThrownBy(() -> ClientTls.bundle(broken.getBytes(US_ASCII)))
                 .hasMessage("there is no certificate in it");
         assertThatThrownBy(() -> PemFiles.certificates("ca.crt", pem))
-                .hasMessageStartingWith("ca.crt does not hold PEM certificates in line 2: ");
+                .hasMessageStartingWith("ca.crt holds no usable certificate in line 2: ");
     }
 
     private void assertRefused(Identity server, String why) {

@@ -59,7 +59,7 @@ class PemFilesTest {
         assertThat(PemFiles.publicKeys(two)).containsExactly(key, key);
         assertThatThrownBy(() -> PemFiles.publicKeys(none))
                 .isInstanceOf(PkiException.class)
-                .hasMessage(none + " does not hold a public key");
+                .hasMessage(none + " holds no public key");
     }
 
     /// kubeadm writes RSA keys in their older format.

@@ -6,7 +6,6 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +22,10 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /// Issues certificates with any content, which [CertificateAuthority] would not.
 ///
@@ -77,11 +79,14 @@ public record SampleIssuer(Instant end) {
         }
         List<X509Certificate> chain =
                 new ArrayList<>(issuer.map(Identity::chain).orElse(List.of()));
-        chain.addFirst(
-                CertificateAuthority.sign(
-                        builder,
-                        issuer.map(Identity::key).orElse(keys.getPrivate()),
-                        new SecureRandom()));
+        try {
+            var signer =
+                    new JcaContentSignerBuilder("SHA256withECDSA")
+                            .build(issuer.map(Identity::key).orElse(keys.getPrivate()));
+            chain.addFirst(new JcaX509CertificateConverter().getCertificate(builder.build(signer)));
+        } catch (OperatorCreationException e) {
+            throw new GeneralSecurityException(e);
+        }
         return new Identity(chain, keys.getPrivate());
     }
 

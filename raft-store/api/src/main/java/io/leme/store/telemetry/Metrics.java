@@ -1,5 +1,6 @@
 package io.leme.store.telemetry;
 
+import io.leme.common.process.ProcessMetric;
 import io.leme.store.base.Histogram;
 import io.leme.store.base.Usage;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -8,6 +9,7 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
@@ -39,7 +41,13 @@ public final class Metrics {
     private final Queue<MetricFamily> families = new ConcurrentLinkedQueue<>();
 
     public Metrics() {
-        ProcessMetrics.register(this);
+        ProcessMetric.all().forEach(this::observe);
+        counter(
+                "leme_store_heap_allocated_bytes",
+                "Bytes allocated on the heap, including those freed since.",
+                () ->
+                        ((com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean())
+                                .getTotalThreadAllocatedBytes());
     }
 
     /// A gauge, whose value is read at each scrape.
@@ -147,5 +155,21 @@ public final class Metrics {
                 name + "_refusals",
                 "Refusals at the limit of " + name + ".",
                 () -> usage.get().refusals());
+    }
+
+    /// etcd has a second name for each metric of file descriptors.
+    private void observe(ProcessMetric metric) {
+        DoubleSupplier value = metric.value();
+        if (metric.isCounter()) {
+            counters(
+                    metric.name(), metric.help(), all -> all.put(Labels.NONE, value.getAsDouble()));
+        } else {
+            gauge(metric.name(), metric.help(), value);
+        }
+        switch (metric.name()) {
+            case "process_open_fds" -> gauge("os_fd_used", metric.help(), value);
+            case "process_max_fds" -> gauge("os_fd_limit", metric.help(), value);
+            default -> {}
+        }
     }
 }

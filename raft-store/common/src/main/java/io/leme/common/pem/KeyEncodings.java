@@ -25,14 +25,14 @@ import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /// Decodes keys in the formats that OpenSSL writes. Malformed input also causes the unchecked
 /// exceptions of BouncyCastle.
-public final class KeyEncodings {
+final class KeyEncodings {
     private static final AlgorithmIdentifier RSA =
             new AlgorithmIdentifier(PKCSObjectIdentifiers.rsaEncryption, DERNull.INSTANCE);
 
     private KeyEncodings() {}
 
     /// Reads PKCS #1, SEC 1 or PKCS #8. As in Go, the content tells which, and not the label.
-    public static PrivateKey privateKey(byte[] der) throws IOException {
+    static PrivateKey privateKey(byte[] der) throws IOException {
         return converter().getPrivateKey(privateKeyInfo(der));
     }
 
@@ -51,7 +51,7 @@ public final class KeyEncodings {
     }
 
     /// Reads PKCS #1 or X.509.
-    public static PublicKey publicKey(byte[] der) throws IOException {
+    static PublicKey publicKey(byte[] der) throws IOException {
         ASN1Sequence key = ASN1Sequence.getInstance(der);
         return converter()
                 .getPublicKey(
@@ -61,7 +61,7 @@ public final class KeyEncodings {
     }
 
     /// Computes the public key of a private one.
-    public static PublicKey publicKeyOf(byte[] privateKey) throws IOException {
+    static PublicKey publicKeyOf(byte[] privateKey) throws IOException {
         AsymmetricKeyParameter key =
                 switch (PrivateKeyFactory.createKey(privateKeyInfo(privateKey))) {
                     case RSAPrivateCrtKeyParameters rsa ->

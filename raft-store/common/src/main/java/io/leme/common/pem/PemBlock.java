@@ -65,4 +65,10 @@ public record PemBlock(String label, String body, int line) {
     public byte[] der() {
         return Base64.getDecoder().decode(body.replaceAll("(?m)^.*:.*$|\\s", ""));
     }
+
+    /// Encodes a block, with the line length of OpenSSL.
+    public static String text(String label, byte[] der) {
+        String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+        return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
+    }
 }

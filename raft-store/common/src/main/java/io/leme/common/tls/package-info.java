@@ -1,4 +1,5 @@
-/// What all TLS ports of the store and of the gateway do alike.
+/// TLS for the store and the gateway: certificates with their keys, how they are created and
+/// presented, and the response to plain HTTP on a TLS port.
 @NullMarked
 package io.leme.common.tls;
 

@@ -1,90 +1,115 @@
 package io.leme.store.tls;
 
-import io.leme.store.tls.ReloadingKeyPair.Pair;
+import io.leme.common.pem.PemFile;
+import io.leme.common.pem.UnusablePemException;
+import io.leme.common.tls.Identity;
+import io.leme.common.tls.IdentityKeyManager;
 import java.io.IOException;
-import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Principal;
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.X509ExtendedKeyManager;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Shows certificates that are read again when their files change ([ReloadingKeyPair]).
-public final class ReloadingKeyManager extends X509ExtendedKeyManager {
-    private final ReloadingKeyPair server;
-    private final ReloadingKeyPair client;
+/// Presents certificates that are reloaded when their files change. Each handshake checks the
+/// files. Until they hold a matching pair, the old one stays in use and each handshake tries again,
+/// because the cause may not show in the attributes that are compared, as with permissions.
+public final class ReloadingKeyManager extends IdentityKeyManager {
+    private static final Logger LOG = LoggerFactory.getLogger(ReloadingKeyManager.class);
 
-    /// Shows the same certificate as a server and as a client.
+    private final PairFiles server;
+
+    /// Presents the same certificate as a server and as a client.
     ///
     /// @throws IOException when the files have no usable pair
     public ReloadingKeyManager(Path certificateFile, Path keyFile) throws IOException {
-        this.server = new ReloadingKeyPair("", certificateFile, keyFile);
-        this.client = server;
+        this(new PairFiles(certificateFile, keyFile), Optional.empty());
     }
 
-    private ReloadingKeyManager(ReloadingKeyPair server, ReloadingKeyPair client) {
+    private ReloadingKeyManager(PairFiles server, Optional<PairFiles> client) {
+        super(server, client.orElse(server));
         this.server = server;
-        this.client = client;
     }
 
-    /// Shows another certificate as a client (etcd: `--peer-client-cert-file`).
+    /// Presents another certificate as a client (etcd: `--peer-client-cert-file`).
     public ReloadingKeyManager withClientPair(Path certificateFile, Path keyFile)
             throws IOException {
         return new ReloadingKeyManager(
-                server, new ReloadingKeyPair("client-", certificateFile, keyFile));
+                server, Optional.of(new PairFiles(certificateFile, keyFile)));
     }
 
-    @Override
-    public @Nullable String chooseEngineServerAlias(
-            String keyType, Principal @Nullable [] issuers, SSLEngine engine) {
-        return server.alias(keyType);
+    /// The attributes by which a change of a file is noticed.
+    ///
+    /// @param identity differs for a file that was moved here with its old time
+    private record Stamp(FileTime modified, long size, @Nullable Object identity) {
+        static Stamp of(Path file) throws IOException {
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return new Stamp(
+                    attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());
+        }
     }
 
-    @Override
-    public @Nullable String chooseEngineClientAlias(
-            String[] keyTypes, Principal @Nullable [] issuers, SSLEngine engine) {
-        return client.alias(keyTypes);
-    }
+    private static final class PairFiles implements Supplier<Identity> {
+        private final Path certificateFile;
+        private final Path keyFile;
+        private volatile List<Stamp> stamps;
+        private volatile Identity current;
 
-    @Override
-    public @Nullable String chooseServerAlias(
-            String keyType, Principal @Nullable [] issuers, Socket socket) {
-        return server.alias(keyType);
-    }
+        /// Why the files were refused last, so that it is logged once.
+        private String problem = "";
 
-    @Override
-    public @Nullable String chooseClientAlias(
-            String[] keyTypes, Principal @Nullable [] issuers, Socket socket) {
-        return client.alias(keyTypes);
-    }
+        PairFiles(Path certificateFile, Path keyFile) throws IOException {
+            this.certificateFile = certificateFile;
+            this.keyFile = keyFile;
+            this.stamps = List.of(Stamp.of(certificateFile), Stamp.of(keyFile));
+            this.current = read();
+        }
 
-    @Override
-    public String[] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-        return Stream.ofNullable(server.alias(keyType)).toArray(String[]::new);
-    }
+        private Identity read() throws IOException {
+            var read =
+                    new Identity(
+                            new PemFile(certificateFile).certificates(),
+                            new PemFile(keyFile).privateKey());
+            String family = keyFamily(read.certificate().getPublicKey().getAlgorithm());
+            if (!family.equals(keyFamily(read.key().getAlgorithm())) || !read.isPair()) {
+                throw new UnusablePemException(keyFile + " is not the key of " + certificateFile);
+            }
+            return read;
+        }
 
-    @Override
-    public String[] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return Stream.ofNullable(client.alias(keyType)).toArray(String[]::new);
-    }
+        @Override
+        public Identity get() {
+            try {
+                List<Stamp> now = List.of(Stamp.of(certificateFile), Stamp.of(keyFile));
+                if (!now.equals(stamps)) {
+                    refresh(now);
+                }
+            } catch (IOException gone) {
+                LOG.debug("the files of a certificate are being replaced: {}", gone.toString());
+            }
+            return current;
+        }
 
-    @Override
-    public X509Certificate @Nullable [] getCertificateChain(String alias) {
-        Pair pair = pair(alias);
-        return pair == null ? null : pair.chain().toArray(new X509Certificate[0]);
-    }
-
-    @Override
-    public @Nullable PrivateKey getPrivateKey(String alias) {
-        Pair pair = pair(alias);
-        return pair == null ? null : pair.privateKey();
-    }
-
-    private @Nullable Pair pair(String alias) {
-        Pair ofServer = server.pair(alias);
-        return ofServer != null ? ofServer : client.pair(alias);
+        private synchronized void refresh(List<Stamp> now) {
+            if (now.equals(stamps)) {
+                return;
+            }
+            try {
+                current = read();
+                stamps = now;
+                problem = "";
+                LOG.info("reloaded the certificate in {}", certificateFile);
+            } catch (IOException unusable) {
+                if (!problem.equals(unusable.getMessage())) {
+                    problem = String.valueOf(unusable.getMessage());
+                    LOG.warn("kept the old certificate: {}", problem);
+                }
+            }
+        }
     }
 }

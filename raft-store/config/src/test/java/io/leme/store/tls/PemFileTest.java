@@ -140,7 +140,7 @@ class PemFileTest {
             PemFile file = text(each.getKey());
             assertThatIOException()
                     .isThrownBy(file::privateKey)
-                    .withMessageStartingWith(file.path() + " holds " + each.getValue());
+                    .withMessageStartingWith(file.name() + " holds " + each.getValue());
         }
     }
 
@@ -150,7 +150,7 @@ class PemFileTest {
 
         assertThatIOException()
                 .isThrownBy(file::certificates)
-                .withMessageStartingWith(file.path() + " holds no usable certificate in line 3: ");
+                .withMessageStartingWith(file.name() + " holds no usable certificate in line 3: ");
     }
 
     private void assertPair(String pem, KeyPair expected) throws Exception {

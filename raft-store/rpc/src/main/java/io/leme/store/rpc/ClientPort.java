@@ -2,6 +2,7 @@ package io.leme.store.rpc;
 
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
+import io.leme.common.process.ProcessMetric;
 import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.BytePool;
 import io.leme.store.base.StoreBudget;
@@ -31,7 +32,6 @@ import io.leme.store.service.maintenance.MaintenanceOperations;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
-import io.leme.store.telemetry.ProcessMetrics;
 import io.leme.store.watch.WatchHub;
 import java.net.URI;
 import java.time.Duration;
@@ -55,7 +55,7 @@ public final class ClientPort implements AutoCloseable {
     private static final int METRICS_STREAM_BYTES = 4 << 20;
 
     private final ConnectionLimit clients =
-            ConnectionLimit.of(StoreBudget.ofHeap(), ProcessMetrics.maxFileDescriptors());
+            ConnectionLimit.of(StoreBudget.ofHeap(), ProcessMetric.maxFileDescriptors());
     private final StoreSettings settings;
     private final Services services;
     private final PortEnvironment environment;

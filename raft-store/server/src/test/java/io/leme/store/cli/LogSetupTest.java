@@ -83,7 +83,10 @@ class LogSetupTest {
 
     private void cleanUp(Rotation rotation) {
         Clock clock = Clock.fixed(Instant.parse("2025-01-10T00:00:00Z"), ZoneOffset.UTC);
-        new LogRotation(directory.resolve("etcd.log"), rotation, clock).cleanUp();
+        try (var backups =
+                new LogRotation(directory.resolve("etcd.log"), rotation, clock).backups) {
+            backups.cleanLater();
+        }
     }
 
     private void apply(String... flags) {

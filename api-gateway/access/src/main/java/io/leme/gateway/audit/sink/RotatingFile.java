@@ -1,5 +1,6 @@
 package io.leme.gateway.audit.sink;
 
+import io.leme.common.process.LogBackups;
 import io.leme.gateway.config.AuditSettings;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,13 @@ public final class RotatingFile implements LogOutput {
                 rotation.maxBytes() > 0 && Files.isRegularFile(file)
                         ? rotation.maxBytes()
                         : Long.MAX_VALUE;
-        this.backups = new LogBackups(file, rotation, clock);
+        this.backups =
+                new LogBackups(
+                        file,
+                        rotation.maxBackups(),
+                        rotation.maxAge(),
+                        rotation.compress(),
+                        clock.withZone(ZoneOffset.UTC));
     }
 
     /// Opens a file for appending. It and its directories are created for their owner alone.

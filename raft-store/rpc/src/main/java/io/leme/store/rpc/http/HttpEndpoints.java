@@ -8,11 +8,11 @@ import static io.netty.handler.codec.http.HttpResponseStatus.OK;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
 import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 
+import io.leme.common.process.ProcessMetric;
 import io.leme.store.config.Release;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.maintenance.HealthCheckCounters;
 import io.leme.store.service.maintenance.MemberHealth;
-import io.leme.store.telemetry.ProcessMetrics;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -218,7 +218,7 @@ public final class HttpEndpoints {
         return TextReply.json(
                 OK,
                 "{\"file_descriptor_limit\":%s,\"raft.status\":%s}\n"
-                        .formatted(ProcessMetrics.maxFileDescriptors(), health.raftStatus()));
+                        .formatted(ProcessMetric.maxFileDescriptors(), health.raftStatus()));
     }
 
     private static TextReply failed(Throwable failure) {

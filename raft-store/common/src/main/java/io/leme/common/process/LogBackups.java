@@ -1,6 +1,5 @@
-package io.leme.gateway.audit.sink;
+package io.leme.common.process;
 
-import io.leme.gateway.config.AuditSettings;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,9 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -29,39 +29,48 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The rotated files of a log. They have lumberjack's names, such as
-/// `audit-2026-01-02T15-04-05.000.log.gz` beside `audit.log`, so those of a kube-apiserver count.
+/// `audit-2026-01-02T15-04-05.000.log.gz` beside `audit.log`, so those of etcd and kube-apiserver
+/// are included.
 ///
 /// Threads: a platform thread deletes and compresses.
-final class LogBackups implements AutoCloseable {
+public final class LogBackups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogBackups.class);
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss.SSS", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
     private static final String COMPRESSED = ".gz";
     private static final long CLOSE_WAIT_SECONDS = 5;
 
     private final Path file;
     private final String prefix;
     private final String extension;
-    private final AuditSettings.Rotation rotation;
+    private final DateTimeFormatter times;
+    private final int maxBackups;
+    private final Duration maxAge;
+    private final boolean compress;
     private final InstantSource clock;
     private final AtomicBoolean requested = new AtomicBoolean();
     private final ExecutorService cleaner =
             Executors.newSingleThreadExecutor(
-                    Thread.ofPlatform().daemon().name("audit-log-backups").factory());
+                    Thread.ofPlatform().daemon().name("log-backups").factory());
 
-    LogBackups(Path file, AuditSettings.Rotation rotation, InstantSource clock) {
+    /// @param maxBackups 0 for no limit
+    /// @param maxAge zero for no limit
+    /// @param clock has the time zone of the names
+    public LogBackups(Path file, int maxBackups, Duration maxAge, boolean compress, Clock clock) {
         String name = String.valueOf(file.getFileName());
         int dot = name.contains(".") ? name.lastIndexOf('.') : name.length();
         this.file = file;
         this.prefix = name.substring(0, dot) + "-";
         this.extension = name.substring(dot);
-        this.rotation = rotation;
+        this.times =
+                DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss.SSS", Locale.ROOT)
+                        .withZone(clock.getZone());
+        this.maxBackups = maxBackups;
+        this.maxAge = maxAge;
+        this.compress = compress;
         this.clock = clock;
     }
 
     /// A name that no backup has yet.
-    Path nextName() {
+    public Path nextName() {
         Instant time = clock.instant();
         while (Files.exists(plain(time)) || Files.exists(compressed(time))) {
             time = time.plusMillis(1);
@@ -70,15 +79,15 @@ final class LogBackups implements AutoCloseable {
     }
 
     private Path plain(Instant time) {
-        return file.resolveSibling(prefix + TIME.format(time) + extension);
+        return file.resolveSibling(prefix + times.format(time) + extension);
     }
 
     private Path compressed(Instant time) {
-        return file.resolveSibling(prefix + TIME.format(time) + extension + COMPRESSED);
+        return file.resolveSibling(prefix + times.format(time) + extension + COMPRESSED);
     }
 
     /// Deletes the backups that are too many or too old, and compresses the others.
-    void cleanLater() {
+    public void cleanLater() {
         if (requested.compareAndSet(false, true)) {
             cleaner.execute(this::clean);
         }
@@ -97,7 +106,7 @@ final class LogBackups implements AutoCloseable {
                 }
             }
             for (Instant time : kept) {
-                if (rotation.compress() && Files.exists(plain(time))) {
+                if (compress && Files.exists(plain(time))) {
                     compress(plain(time), compressed(time));
                 }
             }
@@ -107,9 +116,8 @@ final class LogBackups implements AutoCloseable {
     }
 
     private boolean isKept(Instant time, int newer) {
-        return (rotation.maxBackups() == 0 || newer < rotation.maxBackups())
-                && (rotation.maxAge().isZero()
-                        || !time.isBefore(clock.instant().minus(rotation.maxAge())));
+        return (maxBackups <= 0 || newer < maxBackups)
+                && (!maxAge.isPositive() || !time.isBefore(clock.instant().minus(maxAge)));
     }
 
     private List<Instant> newestFirst() throws IOException {
@@ -129,7 +137,7 @@ final class LogBackups implements AutoCloseable {
             return Optional.empty();
         }
         try {
-            return Optional.of(TIME.parse(name.substring(prefix.length(), end), Instant::from));
+            return Optional.of(times.parse(name.substring(prefix.length(), end), Instant::from));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }
