@@ -1,7 +1,32 @@
+import { existsSync, readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { defineConfig } from "eslint/config";
 import typescript from "typescript-eslint";
 
 const MARKUP = "/^(innerHTML|outerHTML|insertAdjacentHTML|dangerouslySetInnerHTML)$/";
+
+/** The source files that a file imports or re-exports, including those it needs only for types. */
+function importsOf(file) {
+  return [...readFileSync(file, "utf8").matchAll(/(?:from |import[ (])"(\.[^"]*)"/g)]
+    .flatMap(([, path]) => [".ts", ".tsx"].map((suffix) => resolve(file, "..", path + suffix)))
+    .filter(existsSync);
+}
+
+const noImportCycle = {
+  create: (context) => ({
+    Program(node) {
+      const reached = new Set([context.filename]);
+      for (const file of reached) {
+        for (const imported of importsOf(file)) {
+          reached.add(imported);
+          if (imported === context.filename) {
+            context.report({ node, message: `Import cycle through ${file}` });
+          }
+        }
+      }
+    },
+  }),
+};
 
 export default defineConfig(
   { ignores: ["src/main/resources"] },
@@ -11,7 +36,9 @@ export default defineConfig(
     languageOptions: {
       parserOptions: { projectService: true, jsxPragma: "h", jsxFragmentName: "Fragment" },
     },
+    plugins: { leme: { rules: { "no-import-cycle": noImportCycle } } },
     rules: {
+      "leme/no-import-cycle": "error",
       eqeqeq: "error",
       "max-lines": ["error", 300],
       "no-restricted-syntax": [

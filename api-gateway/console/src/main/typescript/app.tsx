@@ -7,14 +7,14 @@ import { ClusterPage } from "./cluster/cluster-page";
 import { hashOf, PAGES, type Route } from "./model/route";
 import { SignIn } from "./sign-in";
 import { StorePage } from "./store/store-page";
-import { TimelinePage } from "./timeline/timeline-page";
+import { HistoryPage } from "./history/history-page";
 import { useLoaded, useObservable } from "./ui/hooks";
 import { route } from "./ui/navigation";
 import { Notice, Pending } from "./ui/notices";
 import { closePanel } from "./ui/panel";
 import { switchTheme, theme } from "./ui/theme";
 
-const TITLES = { store: "Store", cluster: "Cluster", timeline: "Timeline" };
+const TITLES = { store: "Store", cluster: "Cluster", timeline: "History" };
 
 export function App() {
   const current = useObservable(session);
@@ -33,7 +33,7 @@ function Console({ user }: { user: string }) {
   useEffect(() => {
     document.title = `${TITLES[current.page]} · Leme`;
   }, [current.page]);
-  const Page = { store: StorePage, cluster: ClusterPage, timeline: TimelinePage }[current.page];
+  const Page = { store: StorePage, cluster: ClusterPage, timeline: HistoryPage }[current.page];
   return (
     <>
       <Masthead current={current} user={user} />

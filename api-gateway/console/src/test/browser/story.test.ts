@@ -84,7 +84,7 @@ test("a second change breaks it, and a pod shows its owners and events", async (
   await panel.waitFor({ state: "detached" });
 });
 
-test("the change is found on the timeline by keyboard", async () => {
+test("the change is found in the history by keyboard", async () => {
   await page.keyboard.press("3");
   await page.getByRole("grid", { name: "Changes" }).waitFor();
   await filterBy("image leme-admin");

@@ -2,26 +2,17 @@ import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 import { fieldEquals, json, send } from "../api/client";
 import { changeSelector, listChanges } from "../api/history";
-import { acceptAs, type Discovery, type Kind, parseObjectKey, pathOf } from "../api/kinds";
-import { hashOf, type Route } from "../model/route";
+import { acceptAs, parseObjectKey, pathOf } from "../api/kinds";
+import { hashOf } from "../model/route";
 import { withoutManagedFields } from "../model/yaml";
-import { Author, ChangeTime, ChangeType, Differences } from "../timeline/change-parts";
+import { Author, ChangeTime, ChangeType, Differences } from "../history/change-parts";
 import { Tabs } from "../ui/controls";
 import { useLoaded } from "../ui/hooks";
 import { Notice, Pending } from "../ui/notices";
 import { Panel } from "../ui/panel";
-import { type ApiObject, Overview } from "./overview";
+import { type ApiObject, type ObjectProps, Overview } from "./overview";
 
 const RECENT_CHANGES = 20;
-
-export interface ObjectProps {
-  route: Route;
-  discovery: Discovery;
-  kind: Kind;
-  moment: string;
-  /** Changes whenever the object does. */
-  version: string | undefined;
-}
 
 export function ObjectPanel(props: ObjectProps) {
   const { route, kind, discovery } = props;
@@ -85,17 +76,17 @@ function RecentChanges({ route, kind, moment, version }: ObjectProps) {
     { version },
   );
   if (!value) return <Pending error={error} />;
-  const timeline = { page: "timeline", kind: kind.id, ...object, at: moment } as const;
+  const scope = { page: "timeline", kind: kind.id, ...object, at: moment } as const;
   return (
     <>
       <p>
-        <a href={hashOf(timeline)}>All changes on the timeline</a>
+        <a href={hashOf(scope)}>All changes in the history</a>
       </p>
       {!value.items?.length && <p class="muted">No recent changes.</p>}
       {value.items?.map((change) => (
         <section key={change.metadata.name}>
           <h3 class="change-heading">
-            <a href={hashOf({ ...timeline, open: change.metadata.name })}>
+            <a href={hashOf({ ...scope, open: change.metadata.name })}>
               <ChangeTime change={change} />
             </a>
             <ChangeType type={change.type} />

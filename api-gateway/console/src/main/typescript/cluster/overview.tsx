@@ -2,6 +2,7 @@ import { Fragment, h } from "preact";
 import { fieldEquals, json, withQuery } from "../api/client";
 import {
   acceptAs,
+  type Discovery,
   type Kind,
   kindOfOwner,
   type Metadata,
@@ -9,16 +10,24 @@ import {
   type Owner,
   pathOf,
 } from "../api/kinds";
-import { hashOf } from "../model/route";
+import { hashOf, type Route } from "../model/route";
 import { formatTime } from "../model/time";
 import { useLoaded } from "../ui/hooks";
 import { Status } from "../ui/notices";
 import { Facts } from "../ui/panel";
-import type { ObjectProps } from "./object-panel";
 
 const MAX_OWNER_DEPTH = 5;
 const MAX_EVENTS = 200;
 const EVENTS = { group: "", version: "v1", resource: "events", namespaced: true };
+
+export interface ObjectProps {
+  route: Route;
+  discovery: Discovery;
+  kind: Kind;
+  moment: string;
+  /** Changes whenever the object does. */
+  version: string | undefined;
+}
 
 export interface ApiObject {
   metadata: Metadata;

@@ -1,7 +1,7 @@
 import type { Change, NetChange } from "../api/history";
 import { objectKey } from "../api/kinds";
 
-/** A line of the timeline: a change, or with `folded` a run of heartbeats that starts with it. */
+/** A line of the history page: a change, or with `folded` a run of heartbeats that starts with it. */
 export interface ChangeRow {
   key: string;
   change: Change;

@@ -4,19 +4,19 @@ const EMPTY = {
   /** The `id` of a kind. */
   kind: "",
   namespace: "",
-  /** Narrows the timeline to the objects of one name. */
+  /** Narrows the history page to the objects of one name. */
   name: "",
   filter: "",
   /** The name of a column; after a minus if the order is descending. */
   sort: "",
   wide: "",
-  /** The view of the timeline. */
+  /** The view of the history page. */
   view: "",
-  /** The moment of the timeline; empty for now. */
+  /** The moment of the history page; empty for now. */
   at: "",
   /** The moment that `at` is compared with; empty for the oldest. */
   from: "",
-  /** Whether the timeline shows heartbeats and events. */
+  /** Whether the history page shows heartbeats and events. */
   noise: "",
   /** The key of the row whose panel is open. */
   open: "",

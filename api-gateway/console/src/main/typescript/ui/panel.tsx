@@ -12,7 +12,7 @@ export function closePanel(): void {
 export function Panel(props: { kicker: string; title: string; children: ComponentChildren }) {
   const panel = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    // A panel also opens anew while the slider of the timeline is being moved.
+    // A panel also opens anew while the time slider is being moved.
     if (!(document.activeElement instanceof HTMLInputElement)) panel.current?.focus();
   }, []);
   return (

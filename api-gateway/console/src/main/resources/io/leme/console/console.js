@@ -243,19 +243,19 @@ var EMPTY = {
   /** The `id` of a kind. */
   kind: "",
   namespace: "",
-  /** Narrows the timeline to the objects of one name. */
+  /** Narrows the history page to the objects of one name. */
   name: "",
   filter: "",
   /** The name of a column; after a minus if the order is descending. */
   sort: "",
   wide: "",
-  /** The view of the timeline. */
+  /** The view of the history page. */
   view: "",
-  /** The moment of the timeline; empty for now. */
+  /** The moment of the history page; empty for now. */
   at: "",
   /** The moment that `at` is compared with; empty for the oldest. */
   from: "",
-  /** Whether the timeline shows heartbeats and events. */
+  /** Whether the history page shows heartbeats and events. */
   noise: "",
   /** The key of the row whose panel is open. */
   open: "",
@@ -897,7 +897,7 @@ function withoutManagedFields(yaml) {
   );
 }
 
-// src/main/typescript/timeline/change-parts.tsx
+// src/main/typescript/history/change-parts.tsx
 import { Fragment, h as h5 } from "preact";
 
 // src/main/typescript/model/changes.ts
@@ -955,7 +955,7 @@ function shortUser(user) {
   return user.replace(/^system:serviceaccount:kube-system:|^system:(serviceaccount:)?/, "");
 }
 
-// src/main/typescript/timeline/change-parts.tsx
+// src/main/typescript/history/change-parts.tsx
 function ChangeTime({ change: { time, revision } }) {
   if (!time) return /* @__PURE__ */ h5("span", null, "revision ", revision);
   return /* @__PURE__ */ h5("time", { dateTime: time, title: time }, formatTime(time));
@@ -1119,8 +1119,8 @@ function RecentChanges({ route: route2, kind, moment, version }) {
     { version }
   );
   if (!value) return /* @__PURE__ */ h8(Pending, { error });
-  const timeline = { page: "timeline", kind: kind.id, ...object, at: moment };
-  return /* @__PURE__ */ h8(Fragment4, null, /* @__PURE__ */ h8("p", null, /* @__PURE__ */ h8("a", { href: hashOf(timeline) }, "All changes on the timeline")), !value.items?.length && /* @__PURE__ */ h8("p", { class: "muted" }, "No recent changes."), value.items?.map((change) => /* @__PURE__ */ h8("section", { key: change.metadata.name }, /* @__PURE__ */ h8("h3", { class: "change-heading" }, /* @__PURE__ */ h8("a", { href: hashOf({ ...timeline, open: change.metadata.name }) }, /* @__PURE__ */ h8(ChangeTime, { change })), /* @__PURE__ */ h8(ChangeType, { type: change.type }), /* @__PURE__ */ h8(Author, { change })), /* @__PURE__ */ h8(Differences, { ...change }))));
+  const scope = { page: "timeline", kind: kind.id, ...object, at: moment };
+  return /* @__PURE__ */ h8(Fragment4, null, /* @__PURE__ */ h8("p", null, /* @__PURE__ */ h8("a", { href: hashOf(scope) }, "All changes in the history")), !value.items?.length && /* @__PURE__ */ h8("p", { class: "muted" }, "No recent changes."), value.items?.map((change) => /* @__PURE__ */ h8("section", { key: change.metadata.name }, /* @__PURE__ */ h8("h3", { class: "change-heading" }, /* @__PURE__ */ h8("a", { href: hashOf({ ...scope, open: change.metadata.name }) }, /* @__PURE__ */ h8(ChangeTime, { change })), /* @__PURE__ */ h8(ChangeType, { type: change.type }), /* @__PURE__ */ h8(Author, { change })), /* @__PURE__ */ h8(Differences, { ...change }))));
 }
 
 // src/main/typescript/cluster/object-table.tsx
@@ -1551,10 +1551,10 @@ function Plots({ store }) {
   ));
 }
 
-// src/main/typescript/timeline/timeline-page.tsx
+// src/main/typescript/history/history-page.tsx
 import { Fragment as Fragment12, h as h20 } from "preact";
 
-// src/main/typescript/timeline/changes-view.tsx
+// src/main/typescript/history/changes-view.tsx
 import { Fragment as Fragment10, h as h17 } from "preact";
 import { useEffect as useEffect2, useMemo as useMemo3, useRef as useRef7, useState as useState9 } from "preact/hooks";
 
@@ -1635,11 +1635,11 @@ function distinct(changes) {
   return [...new Map(changes.map((change) => [change.metadata.name, change])).values()];
 }
 
-// src/main/typescript/timeline/change-panel.tsx
+// src/main/typescript/history/change-panel.tsx
 import { Fragment as Fragment9, h as h16 } from "preact";
 import { useState as useState8 } from "preact/hooks";
 
-// src/main/typescript/timeline/undo-dialog.tsx
+// src/main/typescript/history/undo-dialog.tsx
 import { Fragment as Fragment8, h as h15 } from "preact";
 import { useLayoutEffect as useLayoutEffect6, useRef as useRef6, useState as useState7 } from "preact/hooks";
 
@@ -1708,7 +1708,7 @@ function write(request) {
   });
 }
 
-// src/main/typescript/timeline/undo-dialog.tsx
+// src/main/typescript/history/undo-dialog.tsx
 var EFFECTS = {
   PATCH: { sentence: "This changes", button: "Undo the change" },
   PUT: { sentence: "This changes", button: "Undo the change" },
@@ -1777,7 +1777,7 @@ function Preview({ plan, refusal, warnings, change }) {
   return /* @__PURE__ */ h15(Fragment8, null, plan.request && /* @__PURE__ */ h15("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h15(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h15(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h15("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h15("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h15(Fragment8, null, /* @__PURE__ */ h15("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h15(Differences, { differences: plan.conflicts })) : null);
 }
 
-// src/main/typescript/timeline/change-panel.tsx
+// src/main/typescript/history/change-panel.tsx
 function ChangePanel({ route: route2 }) {
   const path = changePath(route2.open);
   const { value, error } = useLoaded(path, (signal) => json(path, { signal }));
@@ -1827,7 +1827,7 @@ function ObjectLinks(props) {
   return /* @__PURE__ */ h16(Fragment9, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
 }
 
-// src/main/typescript/timeline/changes-view.tsx
+// src/main/typescript/history/changes-view.tsx
 var COLUMNS = [
   {
     title: "Change",
@@ -1892,7 +1892,7 @@ function ChangesView({ route: route2, selection }) {
   ), route2.open && /* @__PURE__ */ h17(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h17(Footer, null, /* @__PURE__ */ h17("span", { role: "status" }, error ? /* @__PURE__ */ h17(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h17(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h17("span", { id: "count" }, matching.length < all.length && `${formatCount(matching.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h17("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
 }
 
-// src/main/typescript/timeline/compare-view.tsx
+// src/main/typescript/history/compare-view.tsx
 import { Fragment as Fragment11, h as h18 } from "preact";
 import { useMemo as useMemo4 } from "preact/hooks";
 var COLUMNS2 = [
@@ -1934,7 +1934,7 @@ function rowOf(item) {
   return { ...item, key, text: searchText(item) };
 }
 
-// src/main/typescript/timeline/moment-picker.tsx
+// src/main/typescript/history/moment-picker.tsx
 import { h as h19 } from "preact";
 import { useEffect as useEffect3, useState as useState10 } from "preact/hooks";
 var REST_MILLIS = 150;
@@ -1992,12 +1992,12 @@ function MomentPicker({ label, field, value, oldest, newest }) {
   ), /* @__PURE__ */ h19("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h19("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
 }
 
-// src/main/typescript/timeline/timeline-page.tsx
-function TimelinePage(props) {
-  if (props.discovery.hasHistory) return /* @__PURE__ */ h20(Timeline, { ...props });
+// src/main/typescript/history/history-page.tsx
+function HistoryPage(props) {
+  if (props.discovery.hasHistory) return /* @__PURE__ */ h20(HistoryViews, { ...props });
   return /* @__PURE__ */ h20(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h20("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h20("code", null, "24h,1GiB"), ".");
 }
-function Timeline({ route: route2, discovery }) {
+function HistoryViews({ route: route2, discovery }) {
   const now = useLoaded("now", (signal) => getMoment("now", signal), { everyMillis: 2e3 });
   if (!now.value) return /* @__PURE__ */ h20(Pending, { error: now.error });
   const range = { oldest: now.value.oldest, newest: now.value };
@@ -2039,7 +2039,7 @@ function View({ route: route2, discovery }) {
 }
 
 // src/main/typescript/app.tsx
-var TITLES2 = { store: "Store", cluster: "Cluster", timeline: "Timeline" };
+var TITLES2 = { store: "Store", cluster: "Cluster", timeline: "History" };
 function App() {
   const current = useObservable(session);
   return current ? /* @__PURE__ */ h21(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h21(SignIn, null);
@@ -2055,7 +2055,7 @@ function Console({ user }) {
   useEffect4(() => {
     document.title = `${TITLES2[current.page]} \xB7 Leme`;
   }, [current.page]);
-  const Page = { store: StorePage, cluster: ClusterPage, timeline: TimelinePage }[current.page];
+  const Page = { store: StorePage, cluster: ClusterPage, timeline: HistoryPage }[current.page];
   return /* @__PURE__ */ h21(Fragment13, null, /* @__PURE__ */ h21(Masthead, { current, user }), !online && /* @__PURE__ */ h21("p", { class: "banner", role: "alert" }, "The gateway does not answer, so this page may be out of date. Trying again\u2026"), /* @__PURE__ */ h21("main", null, /* @__PURE__ */ h21("h1", { class: "unseen" }, TITLES2[current.page]), discovery.value ? /* @__PURE__ */ h21(Guarded, { route: current }, /* @__PURE__ */ h21(Page, { route: current, discovery: discovery.value })) : /* @__PURE__ */ h21(Pending, { error: discovery.error })));
 }
 function Guarded(props) {

@@ -17,8 +17,8 @@ interface Props {
   discovery: Discovery;
 }
 
-export function TimelinePage(props: Props) {
-  if (props.discovery.hasHistory) return <Timeline {...props} />;
+export function HistoryPage(props: Props) {
+  if (props.discovery.hasHistory) return <HistoryViews {...props} />;
   return (
     <Notice title="This gateway keeps no history">
       Start it with <code>--history-retention</code>, such as <code>24h,1GiB</code>.
@@ -26,7 +26,7 @@ export function TimelinePage(props: Props) {
   );
 }
 
-function Timeline({ route, discovery }: Props) {
+function HistoryViews({ route, discovery }: Props) {
   const now = useLoaded("now", (signal) => getMoment("now", signal), { everyMillis: 2000 });
   if (!now.value) return <Pending error={now.error} />;
   const range = { oldest: now.value.oldest, newest: now.value };
