@@ -91,11 +91,8 @@ public final class ClusterComponents implements AutoCloseable {
     public void start(SimulationSettings settings, PodServers servers) throws InterruptedException {
         TimeScaleController.register(root, thread, settings.timeScale());
         Standby.register(
-                root,
-                shared,
-                "kube-controller-manager",
-                context -> addControllers(context, settings));
-        Standby.register(root, shared, "kube-scheduler", Scheduler::register);
+                root, "kube-controller-manager", context -> addControllers(context, settings));
+        Standby.register(root, "kube-scheduler", Scheduler::register);
         SimulatedNodes.register(nodes, settings);
         SimulatedProvisioner.register(nodes);
         addNetwork(settings, servers);
@@ -107,10 +104,10 @@ public final class ClusterComponents implements AutoCloseable {
         NetworkSettings.ProxyMode proxy = settings.network().proxy();
         boolean external = proxy == NetworkSettings.ProxyMode.ALL;
         if (proxy != NetworkSettings.ProxyMode.OFF) {
-            ServiceProxy.register(root, shared, external, servers);
+            ServiceProxy.register(root, external, servers);
         }
         if (!settings.strict()) {
-            IngressAddresses.register(root, shared);
+            IngressAddresses.register(root);
             if (!external) {
                 LoadBalancerController.register(root);
             }

@@ -15,6 +15,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
+import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
@@ -29,7 +30,10 @@ import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.simulation.config.GatewayFacilities;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informers;
 import java.io.IOException;
@@ -54,6 +58,16 @@ import org.junit.jupiter.api.BeforeEach;
 /// that writes returns when the components have nothing left to do. Objects are written in YAML,
 /// and are in the namespace `default` unless they name another.
 public abstract class ClusterFixture {
+
+    /// The newest release, without aggregated servers and without CEL.
+    private static final GatewayFacilities GATEWAY =
+            new GatewayFacilities(
+                    Features.STANDARD,
+                    AggregatedApis.NONE,
+                    (_, _, _) -> {
+                        throw ApiErrors.internal("there is no evaluator for CEL");
+                    });
+
     public static final Instant START = Instant.parse("2026-11-23T01:02:03Z");
 
     private static final KindSchemas SCHEMAS = new KindSchemas(ProtobufSchemas.load());
@@ -84,12 +98,13 @@ public abstract class ClusterFixture {
     private final Informers informers = new Informers(api.open(ADMIN, ""), memory::addResident);
 
     protected final ControllerContext.Shared shared =
-            new ControllerContext.Shared(this::open, informers, clock, new Random(7));
+            new ControllerContext.Shared(this::open, informers, clock, new Random(7), GATEWAY);
 
     /// A client that may do everything. Unlike the methods here, it does not wait for components.
     protected final ApiClient admin =
             new ControllerContext(
-                            new ControllerContext.Shared(api, informers, clock, new Random(7)),
+                            new ControllerContext.Shared(
+                                    api, informers, clock, new Random(7), GATEWAY),
                             "test")
                     .client(ADMIN);
 

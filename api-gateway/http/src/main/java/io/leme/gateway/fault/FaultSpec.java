@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /// The `spec` of a rule.
 ///
-/// @param probability of the fault for each selected target; scales the shares of [ChaosMix]
+/// @param probability of the fault for each selected target; scales the shares of
+///   [ActiveRule.ChaosMix]
 /// @param count most faults to inject
 /// @param duration zero for a fault without one
 record FaultSpec(

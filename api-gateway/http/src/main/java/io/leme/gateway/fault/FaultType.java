@@ -18,7 +18,7 @@ enum FaultType implements ApiEnum {
     WATCH_BREAK("watch"),
     WATCH_EXPIRED("watch"),
     LOST_LEASE("update", "patch"),
-    /// See [ChaosMix].
+    /// See [ActiveRule.ChaosMix].
     CHAOS;
 
     @SuppressWarnings("ImmutableEnumChecker") // The list is unmodifiable.

@@ -13,14 +13,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the fields of a message by the bytes of their JSON names, without making strings of them.
-public final class FieldTable {
+final class FieldTable {
     private final byte[][] names;
     private final MessageSchema.WireField[] fields;
     private final List<MessageSchema.WireField> inlined = new ArrayList<>();
 
     private final List<MessageSchema.WireField> alwaysWritten;
 
-    public FieldTable(MessageSchema schema) {
+    FieldTable(MessageSchema schema) {
         ObjectNode zeros = JsonNodeFactory.instance.objectNode();
         ZeroValues.fillOwn(zeros, schema);
         alwaysWritten = schema.wireFields().stream().filter(each -> isValue(each, zeros)).toList();
@@ -38,7 +38,7 @@ public final class FieldTable {
     }
 
     /// The field that the last string of the cursor names.
-    public MessageSchema.@Nullable WireField find(JsonCursor cursor) {
+    MessageSchema.@Nullable WireField find(JsonCursor cursor) {
         for (int i = slot(cursor.stringHash()); names[i] != null; i = slot(i + 1)) {
             if (cursor.stringEquals(names[i])) {
                 return fields[i];
@@ -48,12 +48,12 @@ public final class FieldTable {
     }
 
     /// The messages whose fields stand among those of this one in JSON.
-    public List<MessageSchema.WireField> inlined() {
+    List<MessageSchema.WireField> inlined() {
         return inlined;
     }
 
     /// The fields that Go writes in protobuf even if they are zero.
-    public List<MessageSchema.WireField> alwaysWritten() {
+    List<MessageSchema.WireField> alwaysWritten() {
         return alwaysWritten;
     }
 

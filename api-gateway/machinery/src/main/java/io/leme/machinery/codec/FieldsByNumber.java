@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /// Looks up the fields of a message by number, with the information needed to decode them.
 ///
 /// Threads: any.
-public final class FieldsByNumber {
+final class FieldsByNumber {
     private final MessageSchema schema;
     private final Field[] inOrder;
     private final @Nullable Field[] byNumber;
 
     /// How many values a field has.
-    public enum Shape {
+    enum Shape {
         SINGLE,
         /// One message, whose fields stand among those of its owner in JSON.
         INLINED,
@@ -25,7 +25,7 @@ public final class FieldsByNumber {
     }
 
     /// A field of a message.
-    public static final class Field {
+    static final class Field {
         /// Its place in the definition of the message.
         public final int index;
 
@@ -90,7 +90,7 @@ public final class FieldsByNumber {
         }
     }
 
-    public FieldsByNumber(MessageSchema schema) {
+    FieldsByNumber(MessageSchema schema) {
         this.schema = schema;
         List<MessageSchema.WireField> fields = schema.wireFields();
         int highest = 0;
@@ -105,20 +105,20 @@ public final class FieldsByNumber {
         }
     }
 
-    public MessageSchema schema() {
+    MessageSchema schema() {
         return schema;
     }
 
-    public int size() {
+    int size() {
         return inOrder.length;
     }
 
     /// By the place in the definition of the message.
-    public Field at(int index) {
+    Field at(int index) {
         return inOrder[index];
     }
 
-    public @Nullable Field find(int number) {
+    @Nullable Field find(int number) {
         return number < byNumber.length ? byNumber[number] : null;
     }
 }

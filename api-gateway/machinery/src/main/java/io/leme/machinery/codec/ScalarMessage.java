@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 /// most two numbers, in the fields 1 and 2, and one field of bytes.
 ///
 /// @param bytes null if the field is absent
-public record ScalarMessage(long first, int second, @Nullable ByteString bytes) {
+record ScalarMessage(long first, int second, @Nullable ByteString bytes) {
     private static final int INT_OR_STRING_IS_TEXT = 1;
 
     /// Reads up to the limit of the input.
     ///
     /// @param bytesField number of the field that may have bytes
-    public static ScalarMessage read(CodedInputStream in, int bytesField) throws IOException {
+    static ScalarMessage read(CodedInputStream in, int bytesField) throws IOException {
         long first = 0;
         int second = 0;
         ByteString bytes = null;
@@ -45,16 +45,16 @@ public record ScalarMessage(long first, int second, @Nullable ByteString bytes) 
         return new ScalarMessage(first, second, bytes);
     }
 
-    public ByteString bytesOrEmpty() {
+    ByteString bytesOrEmpty() {
         return bytes == null ? ByteString.EMPTY : bytes;
     }
 
-    public boolean isZero() {
+    boolean isZero() {
         return first == 0 && second == 0 && bytesOrEmpty().isEmpty();
     }
 
     /// @param invalid makes what is thrown for an invalid value, of the reason
-    public JsonNode json(FieldType.Scalar type, Function<String, RuntimeException> invalid) {
+    JsonNode json(FieldType.Scalar type, Function<String, RuntimeException> invalid) {
         return switch (type) {
             case TIME, MICRO_TIME -> time(type, invalid);
             case DURATION -> TextNode.valueOf(GoDuration.format(first));

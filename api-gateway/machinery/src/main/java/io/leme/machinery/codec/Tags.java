@@ -4,21 +4,21 @@ import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
 
 /// The tags before the fields of a protobuf message, for readers.
-public final class Tags {
+final class Tags {
     private Tags() {}
 
-    public static int of(int fieldNumber, int wireType) {
+    static int of(int fieldNumber, int wireType) {
         return fieldNumber << 3 | wireType;
     }
 
     /// Skips the value after a tag.
-    public static void skip(CodedInputStream in, int tag) throws IOException {
+    static void skip(CodedInputStream in, int tag) throws IOException {
         if (!in.skipField(tag)) {
             throw strayEndOfGroup();
         }
     }
 
-    public static IOException strayEndOfGroup() {
+    static IOException strayEndOfGroup() {
         return new IOException("wiretype end group for non-group");
     }
 }

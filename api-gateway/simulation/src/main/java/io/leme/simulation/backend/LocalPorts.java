@@ -6,6 +6,7 @@ import io.leme.machinery.backend.ServiceBackend.LocalProgram;
 import io.leme.machinery.view.PodPhase;
 import io.leme.simulation.informer.ControllerContext;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
@@ -15,14 +16,10 @@ import java.util.stream.Stream;
 /// pod comes first, then that of its workload, then those of the Services that select it.
 ///
 /// Threads: any. No method blocks.
-public final class LocalPorts {
-    private final ControllerContext context;
-    private final LocalPortSeal seal;
-
-    public LocalPorts(ControllerContext context, LocalPortSeal seal) {
-        this.context = context;
-        this.seal = seal;
-    }
+public record LocalPorts(ControllerContext context, LocalPortSeal seal) {
+    /// The kinds whose annotations hold for their pods.
+    static final List<ApiKind> WORKLOADS =
+            List.of(ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.DAEMON_SET);
 
     /// @param pod on a simulated node
     /// @param port a TCP port of the pod
@@ -38,8 +35,7 @@ public final class LocalPorts {
         }
         var ports = new PodPorts(pod);
         Stream<LocalProgram> own =
-                new Workloads(context)
-                        .podAndWorkload(pod)
+                podAndWorkload(pod)
                         .flatMap(each -> sealed(each).stream())
                         .flatMap(list -> list.find(port, ports.name(port)).stream());
         Stream<LocalProgram> ofServices =
@@ -70,5 +66,17 @@ public final class LocalPorts {
         return object.annotation(LocalPortList.ANNOTATION)
                 .filter(_ -> seal.isOn(object.meta(), object.kind().kind(), object.key()))
                 .map(LocalPortList::parse);
+    }
+
+    /// The pod, and then its Deployment, StatefulSet or DaemonSet if it has one.
+    Stream<KubeObject> podAndWorkload(KubeObject pod) {
+        KubeObject controlled = controller(pod, ApiKind.REPLICA_SET).orElse(pod);
+        return Stream.concat(
+                Stream.of(pod),
+                WORKLOADS.stream().flatMap(kind -> controller(controlled, kind).stream()));
+    }
+
+    private Optional<KubeObject> controller(KubeObject object, ApiKind kind) {
+        return context.informer(kind).ownerOf(object).filter(object::isControlledBy);
     }
 }

@@ -1,7 +1,6 @@
 package io.leme.simulation.backend;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -10,17 +9,23 @@ import io.leme.machinery.backend.ServiceBackend.LocalProgram;
 import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
 import io.leme.machinery.view.ServiceType;
 import io.leme.machinery.view.ServiceView;
 import io.leme.simulation.informer.ControllerContext;
+import io.leme.simulation.informer.EventRecorder;
+import io.leme.simulation.informer.ObjectIndex;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +96,7 @@ public final class ServiceBackends implements SimulatedServices {
         var webhook =
                 new PodWebhook(
                         service,
-                        new Workloads(context).podAndWorkload(chosen.pod()).toList(),
+                        localPorts.podAndWorkload(chosen.pod()).toList(),
                         chosen.port(),
                         strict,
                         notices);
@@ -104,11 +109,9 @@ public final class ServiceBackends implements SimulatedServices {
         if (view.selector().isEmpty() || view.isHeadless() || view.is(ServiceType.EXTERNAL_NAME)) {
             return false;
         }
-        ObjectNode label =
-                service.tree().objectNode().put("kubernetes.io/service-name", service.name());
         return context
                 .informer(ApiKind.ENDPOINT_SLICE)
-                .select(service.namespace(), LabelSelector.ofLabels(label))
+                .indexed(ObjectIndex.SERVICE, service.key().path())
                 .stream()
                 .map(slice -> slice.label("endpointslice.kubernetes.io/managed-by"))
                 .allMatch(SLICE_CONTROLLER::equals);
@@ -147,18 +150,10 @@ public final class ServiceBackends implements SimulatedServices {
         if (known != null) {
             return known;
         }
-        List.of(
-                        ApiKind.POD,
-                        ApiKind.NODE,
-                        ApiKind.SERVICE,
-                        ApiKind.ENDPOINT_SLICE,
-                        ApiKind.REPLICA_SET)
-                .forEach(context::informer);
-        Workloads.KINDS.forEach(context::informer);
-        try {
-            context.awaitWrites();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        context.informers(ApiKind.POD, ApiKind.NODE, ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE);
+        context.informer(ApiKind.REPLICA_SET);
+        LocalPorts.WORKLOADS.forEach(context::informer);
+        if (!context.tryAwaitWrites()) {
             throw new InterruptedIOException("interrupted while the pods were read");
         }
         // No webhook is asked about the gateway's writes, so an event causes no further one.
@@ -170,5 +165,51 @@ public final class ServiceBackends implements SimulatedServices {
 
         prepared = made;
         return made;
+    }
+
+    /// Records on a Service that the simulation has answered for its pods. A message is repeated at
+    /// most once in [#INTERVAL].
+    ///
+    /// Threads: any.
+    static final class StandInNotices {
+        private static final String REASON = "SimulatedService";
+
+        private static final Duration INTERVAL = Duration.ofMinutes(10);
+        private static final int MAX_REMEMBERED = 1024;
+
+        private final EventRecorder events;
+        private final InstantSource clock;
+        private final SequencedMap<Notice, Instant> recorded = new LinkedHashMap<>();
+
+        private record Notice(String serviceUid, String message) {}
+
+        StandInNotices(EventRecorder events, InstantSource clock) {
+            this.events = events;
+            this.clock = clock;
+        }
+
+        void record(KubeObject service, String message) {
+            if (isDue(new Notice(service.uid(), message))) {
+                events.warning(service, REASON, message);
+            }
+        }
+
+        /// For a reset, which removes the events.
+        synchronized void forget() {
+            recorded.clear();
+        }
+
+        private synchronized boolean isDue(Notice notice) {
+            Instant now = clock.instant();
+            Instant last = recorded.get(notice);
+            if (last != null && now.isBefore(last.plus(INTERVAL))) {
+                return false;
+            }
+            recorded.putLast(notice, now);
+            if (recorded.size() > MAX_REMEMBERED) {
+                recorded.pollFirstEntry();
+            }
+            return true;
+        }
     }
 }

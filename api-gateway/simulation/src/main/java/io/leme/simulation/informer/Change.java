@@ -2,7 +2,10 @@ package io.leme.simulation.informer;
 
 import io.leme.machinery.apiclient.KubeObject;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A change that an informer has seen. An object that was replaced by another of its name is
 /// reported as deleted, and the other as added.
@@ -15,6 +18,12 @@ public sealed interface Change {
         return this instanceof Updated(KubeObject before, KubeObject after)
                 ? List.of(before, after)
                 : List.of(object());
+    }
+
+    /// True unless this is an update that leaves the property as it was.
+    default boolean affects(Function<KubeObject, ? extends @Nullable Object> property) {
+        return !(this instanceof Updated(KubeObject before, KubeObject after))
+                || !Objects.equals(property.apply(before), property.apply(after));
     }
 
     default boolean anyState(Predicate<KubeObject> condition) {

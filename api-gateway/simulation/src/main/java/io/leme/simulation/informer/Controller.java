@@ -10,7 +10,10 @@ import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.event.Level;
 
@@ -26,6 +29,9 @@ public final class Controller {
 
     /// A key that has failed this often in a row is logged once.
     private static final int LOGGED_FAILURE = 12;
+
+    private static final int MANY_PODS = 500;
+    private static final Duration DELAY_PER_POD = Duration.ofNanos(25_000);
 
     private final ControllerContext context;
     private final Consumer<NamespacedName> sync;
@@ -61,6 +67,11 @@ public final class Controller {
                 });
     }
 
+    /// Enqueues the objects that each change affects, which may be of another kind.
+    public void watchRelated(Informer informer, Function<Change, List<KubeObject>> affected) {
+        context.listen(informer, change -> enqueueAll(affected.apply(change)));
+    }
+
     /// Enqueues the controlling owners before and after a change, if they are of this kind.
     public void enqueueOwners(Change change, ApiKind kind) {
         for (KubeObject state : change.states()) {
@@ -73,6 +84,32 @@ public final class Controller {
 
     public void enqueue(NamespacedName key) {
         queue.add(key);
+    }
+
+    public void enqueueAll(Collection<KubeObject> objects) {
+        objects.forEach(object -> enqueue(object.key()));
+    }
+
+    /// Enqueues a key whose sync reads many pods. For a large number, changes are collected for a
+    /// time that grows with it, so that such syncs take a bounded share of the processor. The delay
+    /// is cluster time, so that a faster clock can't pass a deadline in the meantime.
+    ///
+    /// @param pods about how many the sync will read
+    public void enqueuePaced(NamespacedName key, int pods) {
+        if (pods < MANY_PODS) {
+            enqueue(key);
+        } else {
+            enqueueAt(key, context.now().plus(DELAY_PER_POD.multipliedBy(pods)));
+        }
+    }
+
+    /// Whether this cluster time has come. If not, the key is synced again at that time.
+    public boolean dueOrRequeue(NamespacedName key, Instant at) {
+        boolean due = !at.isAfter(context.now());
+        if (!due) {
+            enqueueAt(key, at);
+        }
+        return due;
     }
 
     /// Syncs the key at this cluster time, unless it is synced earlier.

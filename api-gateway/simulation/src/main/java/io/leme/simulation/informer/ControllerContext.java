@@ -1,20 +1,26 @@
 package io.leme.simulation.informer;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.lifecycle.Closer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.clock.ClusterClock;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.simulation.config.GatewayFacilities;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// The dependencies of a component, and the work that ends with it. A component is the controller
 /// manager, the scheduler, or the simulated nodes. It is built anew each time that it takes over.
@@ -36,21 +42,18 @@ public final class ControllerContext implements AutoCloseable {
             Informers informers,
             ClusterClock clock,
             RandomGenerator random,
-            GatewayFacilities gateway) {
-        public Shared(
-                ApiTransport.Factory transports,
-                Informers informers,
-                ClusterClock clock,
-                RandomGenerator random) {
-            this(transports, informers, clock, random, GatewayFacilities.none());
-        }
-    }
+            GatewayFacilities gateway) {}
 
     /// @param component such as `kube-scheduler`; the field manager of its writes
     public ControllerContext(Shared shared, String component) {
         this.shared = shared;
         this.component = component;
         this.events = new EventSink(shared.clock(), shared.random(), shared.informers().pause());
+    }
+
+    /// The context of another component with the same dependencies. The caller closes it.
+    public ControllerContext newComponent(String name) {
+        return new ControllerContext(shared, name);
     }
 
     /// A client under a service account of `kube-system`, such as `job-controller`. Kubernetes has
@@ -61,6 +64,11 @@ public final class ControllerContext implements AutoCloseable {
                         "system:serviceaccount:kube-system:" + serviceAccount,
                         "",
                         List.of("system:serviceaccounts", "system:serviceaccounts:kube-system")));
+    }
+
+    /// A client with all rights, for a component for which Kubernetes has no role.
+    public ApiClient administrator(String name) {
+        return client(User.authenticated(name, "", List.of(User.MASTERS)));
     }
 
     public ApiClient client(User user) {
@@ -74,6 +82,19 @@ public final class ControllerContext implements AutoCloseable {
     /// The shared informer of a kind. One that is asked for before [#start] is filled by then.
     public Informer informer(ApiKind kind) {
         return shared.informers().of(kind);
+    }
+
+    public List<Informer> informers(ApiKind... kinds) {
+        return Stream.of(kinds).map(this::informer).toList();
+    }
+
+    /// The informers of the built-in kinds that have a scale subresource.
+    public List<Informer> scalableWorkloads() {
+        return informers(
+                ApiKind.DEPLOYMENT,
+                ApiKind.REPLICA_SET,
+                ApiKind.STATEFUL_SET,
+                ApiKind.REPLICATION_CONTROLLER);
     }
 
     /// From [#start] on, reports the objects of the informer as added, and then all changes.
@@ -90,10 +111,7 @@ public final class ControllerContext implements AutoCloseable {
     /// filled. The kind must be served, because all components wait for all informers.
     public Informer follow(ApiKind kind, Consumer<Change> listener) {
         Informer informer = informer(kind);
-        try {
-            awaitWrites();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!tryAwaitWrites()) {
             throw ApiErrors.serviceUnavailable("the component has stopped");
         }
         informer.addListener(listener);
@@ -128,6 +146,10 @@ public final class ControllerContext implements AutoCloseable {
         return shared.clock().instant();
     }
 
+    public Instant wallTime() {
+        return shared.clock().wallTimers().instant();
+    }
+
     /// Thread-safe.
     public RandomGenerator random() {
         return shared.random();
@@ -137,6 +159,17 @@ public final class ControllerContext implements AutoCloseable {
     /// so after each sync.
     public void awaitWrites() throws InterruptedException {
         shared.informers().awaitWrites();
+    }
+
+    /// Like [#awaitWrites], but returns false if the thread is interrupted, and leaves it so.
+    public boolean tryAwaitWrites() {
+        try {
+            awaitWrites();
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
     }
 
     /// Registers what ends with the component.
@@ -186,5 +219,43 @@ public final class ControllerContext implements AutoCloseable {
         closer.close();
         controllers.forEach(Controller::close);
         events.close();
+    }
+
+    /// The transport of a component: it tells the informers of its writes, and refuses all requests
+    /// once the component has stopped or paused, so that a sync that is under way can't write any
+    /// more.
+    record ComponentTransport(ApiTransport next, Informers informers, BooleanSupplier stopped)
+            implements ApiTransport {
+
+        @Override
+        public ObjectNode send(ApiRequest request) {
+            return informers.send(running(), request);
+        }
+
+        @Override
+        public Listing list(ApiKind kind, String namespace, LabelSelector selector) {
+            return running().list(kind, namespace, selector);
+        }
+
+        @Override
+        public void watch(ApiKind kind, long resourceVersion, WatchListener listener)
+                throws InterruptedException {
+            running().watch(kind, resourceVersion, listener);
+        }
+
+        @Override
+        public Optional<ApiKind> discover(String apiVersion, String kind) {
+            return next.discover(apiVersion, kind);
+        }
+
+        private ApiTransport running() {
+            if (stopped.getAsBoolean()) {
+                throw ApiErrors.serviceUnavailable("the component has stopped");
+            }
+            if (informers.pause().isOn()) {
+                throw ApiErrors.serviceUnavailable("the cluster is being reset");
+            }
+            return next;
+        }
     }
 }

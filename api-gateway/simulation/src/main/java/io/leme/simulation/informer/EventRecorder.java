@@ -5,18 +5,7 @@ import io.leme.machinery.apiclient.KubeObject;
 
 /// Records events about objects. They are written in the background, and dropped when there are too
 /// many.
-public final class EventRecorder {
-    private final EventSink sink;
-    private final ApiClient client;
-    private final String source;
-    private final String host;
-
-    EventRecorder(EventSink sink, ApiClient client, String source, String host) {
-        this.sink = sink;
-        this.client = client;
-        this.source = source;
-        this.host = host;
-    }
+public record EventRecorder(EventSink sink, ApiClient client, String source, String host) {
 
     /// The same recorder for a component that runs on a node.
     public EventRecorder onHost(String node) {

@@ -137,21 +137,14 @@ final class EventSink {
         ObjectNode patch = JsonNodeFactory.instance.objectNode().put("count", count);
         patch.put("lastTimestamp", KubernetesTime.seconds(occurrence.time()));
         try {
-            occurrence
-                    .client()
-                    .send(
-                            new ApiRequest.Patch(
-                                    ApiKind.EVENT,
-                                    before.name(),
-                                    "",
-                                    PatchType.MERGE_PATCH,
-                                    patch));
+            ApiClient client = occurrence.client();
+            client.send(
+                    new ApiRequest.Patch(
+                            ApiKind.EVENT, before.name(), "", PatchType.MERGE_PATCH, patch));
             return new Written(before.name(), count);
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return create(occurrence, count);
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return create(occurrence, count);
         }
     }
 

@@ -73,6 +73,20 @@ public final class Informer {
         return found;
     }
 
+    /// The object of this kind that the controller reference of a dependent names. Its uid is not
+    /// compared.
+    public Optional<KubeObject> ownerOf(KubeObject dependent) {
+        return dependent
+                .controller()
+                .filter(owner -> owner.is(kind))
+                .flatMap(owner -> get(dependent.namespace(), owner.name()));
+    }
+
+    /// Like [#ownerOf], for several kinds.
+    public static Optional<KubeObject> ownerAmong(List<Informer> owners, KubeObject dependent) {
+        return owners.stream().flatMap(each -> each.ownerOf(dependent).stream()).findFirst();
+    }
+
     /// The objects of a namespace that have no controller.
     public List<KubeObject> orphans(String namespace) {
         return cache.indexed(ObjectIndex.CONTROLLER, ObjectIndex.orphansOf(namespace));

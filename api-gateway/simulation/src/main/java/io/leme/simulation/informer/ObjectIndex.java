@@ -3,11 +3,14 @@ package io.leme.simulation.informer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.apiclient.OwnerReference;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.placement.DeviceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Computes the index keys of an object. An informer builds an index when it is first asked for it,
 /// and keeps it from then on; so indexes are constants.
@@ -15,6 +18,12 @@ public final class ObjectIndex {
     /// Pods by their node; those without one are under the empty text.
     public static final ObjectIndex NODE_NAME =
             new ObjectIndex(pod -> List.of(pod.asPod().nodeName()));
+
+    public static final String SERVICE_LABEL = "kubernetes.io/service-name";
+
+    /// EndpointSlices by `NAMESPACE/NAME` of their Service.
+    public static final ObjectIndex SERVICE =
+            new ObjectIndex(slice -> serviceOf(slice).map(NamespacedName::path).stream().toList());
 
     /// ResourceSlices by their pool.
     public static final ObjectIndex DEVICE_POOL =
@@ -41,6 +50,19 @@ public final class ObjectIndex {
 
     public ObjectIndex(Function<KubeObject, List<String>> values) {
         this.values = values;
+    }
+
+    /// Indexes only the objects that meet a condition, each by one key.
+    public static ObjectIndex where(
+            Predicate<KubeObject> condition, Function<KubeObject, String> key) {
+        return new ObjectIndex(each -> condition.test(each) ? List.of(key.apply(each)) : List.of());
+    }
+
+    /// The Service to which an EndpointSlice belongs.
+    public static Optional<NamespacedName> serviceOf(KubeObject slice) {
+        return Optional.ofNullable(slice.label(SERVICE_LABEL))
+                .filter(name -> !name.isEmpty())
+                .map(name -> new NamespacedName(slice.namespace(), name));
     }
 
     List<String> valuesOf(KubeObject object) {

@@ -10,9 +10,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Starts a component when it is first needed, so that it adds nothing to the start of the cluster.
-public final class DeferredComponent {
+final class DeferredComponent {
     private final ControllerContext parent;
-    private final ControllerContext.Shared shared;
     private final NamespacedName name;
     private final Consumer<ControllerContext> component;
     private final Controller starter;
@@ -20,19 +19,16 @@ public final class DeferredComponent {
 
     /// @param parent with which the component ends
     /// @param component registers its controllers
-    public DeferredComponent(
-            ControllerContext parent,
-            ControllerContext.Shared shared,
-            String name,
-            Consumer<ControllerContext> component) {
+    DeferredComponent(
+            ControllerContext parent, String name, Consumer<ControllerContext> component) {
+
         this.parent = parent;
-        this.shared = shared;
         this.name = new NamespacedName("", name);
         this.component = component;
         this.starter = parent.controller(name + "-start", 1, _ -> start());
     }
 
-    public void startWithService(Predicate<KubeObject> needsIt) {
+    void startWithService(Predicate<KubeObject> needsIt) {
         starter.watch(
                 parent.informer(ApiKind.SERVICE),
                 change -> !started && needsIt.test(change.object()));
@@ -47,7 +43,7 @@ public final class DeferredComponent {
         if (started) {
             return;
         }
-        var context = new ControllerContext(shared, name.name());
+        ControllerContext context = parent.newComponent(name.name());
         component.accept(context);
         parent.onStop(context::close);
         started = true;

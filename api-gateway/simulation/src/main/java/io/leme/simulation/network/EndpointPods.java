@@ -21,25 +21,14 @@ import java.util.stream.Stream;
 ///
 /// Threads: any.
 record EndpointPods(Informer slices, Informer pods, Informer nodes) {
-    private static final String SERVICE_NAME = "kubernetes.io/service-name";
-
-    private static final ObjectIndex SERVICE =
-            new ObjectIndex(
-                    slice -> serviceOf(slice).map(NamespacedName::toString).stream().toList());
     private static final ObjectIndex ADDRESS =
             new ObjectIndex(
                     slice -> endpoints(slice).map(EndpointPods::address).distinct().toList());
 
-    static Optional<NamespacedName> serviceOf(KubeObject slice) {
-        return Optional.ofNullable(slice.label(SERVICE_NAME))
-                .filter(name -> !name.isEmpty())
-                .map(name -> new NamespacedName(slice.namespace(), name));
-    }
-
     /// The Services that have an endpoint with the address of a pod.
     Stream<NamespacedName> servicesAt(KubeObject pod) {
         return slices.indexed(ADDRESS, pod.status().path("podIP").asText("")).stream()
-                .flatMap(slice -> serviceOf(slice).stream());
+                .flatMap(slice -> ObjectIndex.serviceOf(slice).stream());
     }
 
     /// The ready backends of a TCP port. Without any, as with kube-proxy, those that are
@@ -65,7 +54,7 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
                 new TreeSet<>(
                         Comparator.comparing((Backend each) -> each.pod().toString())
                                 .thenComparingInt(Backend::port));
-        for (KubeObject slice : slices.indexed(SERVICE, service.toString())) {
+        for (KubeObject slice : slices.indexed(ObjectIndex.SERVICE, service.path())) {
             port(slice, portName)
                     .ifPresent(port ->
                             endpoints(slice)

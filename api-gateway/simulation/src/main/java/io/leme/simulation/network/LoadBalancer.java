@@ -12,14 +12,14 @@ import java.util.Optional;
 ///
 /// Its addresses follow from the Service alone. So they are the same after a restart, and can be
 /// told from those that others have written.
-public record LoadBalancer(KubeObject service) {
+record LoadBalancer(KubeObject service) {
     /// The address of all load balancers where the loopback interface has no other, as on macOS.
-    public static final String SHARED_LOOPBACK = "127.0.0.1";
+    static final String SHARED_LOOPBACK = "127.0.0.1";
 
     private static final String PROXY_MODE = "Proxy";
 
     /// Empty for a Service of another type, with a `loadBalancerClass`, or with another's address.
-    public static Optional<LoadBalancer> of(KubeObject service) {
+    static Optional<LoadBalancer> of(KubeObject service) {
         return service.asService().is(ServiceType.LOAD_BALANCER)
                         && !service.spec().has("loadBalancerClass")
                 ? Optional.of(new LoadBalancer(service)).filter(each -> !each.hasForeignStatus())
@@ -45,12 +45,12 @@ public record LoadBalancer(KubeObject service) {
     }
 
     /// The address in the status; empty if there is none yet.
-    public String address() {
+    String address() {
         return entry().path("ip").asText("");
     }
 
     /// The ports in the status, ordered like `spec.ports`. Only the proxy writes them.
-    public JsonNode ports() {
+    JsonNode ports() {
         return entry().path("ports");
     }
 
@@ -66,7 +66,7 @@ public record LoadBalancer(KubeObject service) {
 
     /// One of eight million addresses from 127.128.0.1 on. It depends on the uid, because clusters
     /// on one machine have the same cluster IPs.
-    public String loopbackAddress() {
+    String loopbackAddress() {
         int hash = service.uid().hashCode();
         return "127."
                 + (128 + (hash >> 16 & 0x7F))
@@ -79,7 +79,7 @@ public record LoadBalancer(KubeObject service) {
     /// Makes `address` the only one in a status.
     ///
     /// @return its entry
-    public static ObjectNode setAddress(ObjectNode status, String address) {
+    static ObjectNode setAddress(ObjectNode status, String address) {
         return status.putObject("loadBalancer")
                 .putArray("ingress")
                 .addObject()

@@ -7,14 +7,20 @@ import io.leme.machinery.meta.format.IpNetwork;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A TCP port of a Service, with its frontends and backends.
 ///
@@ -124,5 +130,132 @@ final class ProxiedPort {
 
     void close() {
         Stream.of(Entrance.values()).forEach(this::close);
+    }
+
+    /// Picks the backends of a port in turn. With session affinity, a client keeps its backend
+    /// while that is listed, until the client has not connected for the timeout.
+    ///
+    /// Threads: any.
+    static final class RoundRobin {
+        private static final int MAX_SESSIONS = 1024;
+
+        /// The one that was used last is at the end.
+        private final SequencedMap<InetAddress, Session> sessions = new LinkedHashMap<>();
+
+        private List<Backend> backends = List.of();
+        private Duration affinity = Duration.ZERO;
+        private int turn;
+
+        private record Session(Backend backend, Instant lastUse) {}
+
+        /// @param timeout of the session affinity; zero for none
+        synchronized void update(List<Backend> current, Duration timeout) {
+            backends = current;
+            affinity = timeout;
+            sessions.values()
+                    .removeIf(session -> timeout.isZero() || !current.contains(session.backend()));
+        }
+
+        synchronized boolean isEmpty() {
+            return backends.isEmpty();
+        }
+
+        /// @param now cluster time
+        synchronized Optional<Backend> next(InetAddress client, Instant now) {
+            if (backends.isEmpty()) {
+                return Optional.empty();
+            }
+            Session session = sessions.get(client);
+            Backend backend =
+                    session != null && now.isBefore(session.lastUse().plus(affinity))
+                            ? session.backend()
+                            : inTurn();
+            if (affinity.isPositive()) {
+                sessions.putLast(client, new Session(backend, now));
+                if (sessions.size() > MAX_SESSIONS) {
+                    sessions.pollFirstEntry();
+                }
+            }
+            return Optional.of(backend);
+        }
+
+        private Backend inTurn() {
+            turn %= backends.size();
+            return backends.get(turn++);
+        }
+
+        /// Forgets the sessions, and begins again with the first backend.
+        synchronized void reset() {
+            sessions.clear();
+            turn = 0;
+        }
+    }
+
+    /// An address at which the port of a Service is reached. It does not listen while the port has
+    /// no backends, so that connections are refused.
+    ///
+    /// Threads: one at a time.
+    static final class Frontend {
+        private final LoopbackListeners listeners;
+        private final Consumer<Socket> handler;
+        private final boolean movable;
+        private InetSocketAddress address;
+        private @Nullable ServerSocket listener;
+
+        /// Whether the last attempt to listen has succeeded.
+        private boolean usable;
+
+        /// @param movable whether any free port will do if that of the address is taken, or is 0
+        Frontend(
+                LoopbackListeners listeners,
+                InetSocketAddress address,
+                boolean movable,
+                Consumer<Socket> handler) {
+            this.listeners = listeners;
+            this.address = address;
+            this.movable = movable;
+            this.handler = handler;
+        }
+
+        boolean satisfies(InetSocketAddress wanted) {
+            return movable
+                    ? address.getAddress().equals(wanted.getAddress())
+                    : address.equals(wanted);
+        }
+
+        /// Begins or ends to listen. The port is also tried before it is needed, so that it can be
+        /// announced.
+        ///
+        /// @return the port
+        int update(boolean listening) throws IOException {
+            if (listener == null && (listening || !usable)) {
+                usable = false;
+                listener = open();
+                address = new InetSocketAddress(address.getAddress(), listener.getLocalPort());
+                usable = true;
+            }
+            if (!listening) {
+                close();
+            }
+            return address.getPort();
+        }
+
+        private ServerSocket open() throws IOException {
+            try {
+                return listeners.open(address, handler);
+            } catch (IOException taken) {
+                if (!movable) {
+                    throw taken;
+                }
+                return listeners.open(new InetSocketAddress(address.getAddress(), 0), handler);
+            }
+        }
+
+        void close() {
+            if (listener != null) {
+                listeners.close(listener);
+                listener = null;
+            }
+        }
     }
 }

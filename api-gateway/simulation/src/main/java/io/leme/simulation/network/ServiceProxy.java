@@ -13,6 +13,7 @@ import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectIndex;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
@@ -59,12 +60,9 @@ public final class ServiceProxy {
 
     /// @param external whether node ports and load balancers listen too, and not only the Services
     ///   that are annotated
-    public static void register(
-            ControllerContext context,
-            ControllerContext.Shared shared,
-            boolean external,
-            PodServers servers) {
-        new DeferredComponent(context, shared, "kube-proxy", own -> begin(own, external, servers))
+    public static void register(ControllerContext context, boolean external, PodServers servers) {
+
+        new DeferredComponent(context, "kube-proxy", own -> begin(own, external, servers))
                 .startWithService(service -> concerns(service, external));
     }
 
@@ -98,7 +96,7 @@ public final class ServiceProxy {
 
     private void onSlice(Change change) {
         change.states()
-                .forEach(slice -> EndpointPods.serviceOf(slice).ifPresent(this::enqueueIfProxied));
+                .forEach(slice -> ObjectIndex.serviceOf(slice).ifPresent(this::enqueueIfProxied));
     }
 
     /// A slice that a user writes does not change with the pods at its addresses.

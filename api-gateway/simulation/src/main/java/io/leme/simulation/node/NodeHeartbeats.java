@@ -6,7 +6,6 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
@@ -39,10 +38,7 @@ final class NodeHeartbeats {
     static void register(ControllerContext context) {
         var heartbeats = new NodeHeartbeats(context);
         heartbeats.controller.watch(
-                heartbeats.nodes,
-                change ->
-                        !(change instanceof Change.Updated(var before, var after))
-                                || beats(before) != beats(after));
+                heartbeats.nodes, change -> change.affects(NodeHeartbeats::beats));
     }
 
     private static boolean beats(KubeObject node) {

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 
 /// Creates the nodes `node-1` to `node-N` once at the start, and deletes those that a start with a
 /// larger N has created. As with a kubelet, a deleted node comes back only with a restart.
-final class NodeRegistration {
+record NodeRegistration(
+        ControllerContext context, Informer nodes, AddressPool addresses, PodRanges ranges) {
     private static final int WORKERS = 32;
     private static final String ORIGIN = SimulationKeys.PREFIX + "origin";
     private static final String FLAG = "flag";
@@ -26,44 +27,27 @@ final class NodeRegistration {
     /// The key in the work queue whose sync deletes the surplus nodes.
     private static final String SURPLUS = "surplus";
 
-    private final ControllerContext context;
-    private final Informer nodes;
-    private final AddressPool addresses;
-    private final PodRanges ranges;
-    private final int count;
-
-    private NodeRegistration(
-            ControllerContext context, AddressPool addresses, PodRanges ranges, int count) {
-        this.context = context;
-        this.nodes = context.informer(ApiKind.NODE);
-        this.addresses = addresses;
-        this.ranges = ranges;
-        this.count = count;
-    }
-
-    static void register(
-            ControllerContext context, AddressPool addresses, PodRanges ranges, int count) {
-        var registration = new NodeRegistration(context, addresses, ranges, count);
+    void register(int count) {
         Controller controller =
-                context.controller("node-registration", WORKERS, registration::sync);
+                context.controller("node-registration", WORKERS, key -> sync(key, count));
         controller.enqueue(new NamespacedName("", SURPLUS));
         for (int number = 1; number <= count; number++) {
             controller.enqueue(new NamespacedName("", NAME_PREFIX + number));
         }
     }
 
-    private void sync(NamespacedName key) {
+    private void sync(NamespacedName key, int count) {
         if (key.name().equals(SURPLUS)) {
             // A kubelet may not delete its node.
             ApiClient client = context.clientOf("node-controller");
-            nodes.all().stream().filter(this::isSurplus).forEach(client::delete);
+            nodes.all().stream().filter(node -> isSurplus(node, count)).forEach(client::delete);
         } else if (nodes.get(key).isEmpty()) {
             SimulatedNode.client(context, key.name())
                     .createIfAbsent(ApiKind.NODE, node(key.name()));
         }
     }
 
-    private boolean isSurplus(KubeObject node) {
+    private static boolean isSurplus(KubeObject node, int count) {
         return node.annotation(ORIGIN).filter(FLAG::equals).isPresent()
                 && number(node.name()) > count;
     }

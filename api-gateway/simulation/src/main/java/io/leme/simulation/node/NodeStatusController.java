@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.apiclient.ApiClient;
-import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
@@ -14,27 +13,14 @@ import io.leme.simulation.informer.Informer;
 import java.util.List;
 
 /// Keeps the status and the standard labels of each simulated node that is not silent.
-final class NodeStatusController {
+record NodeStatusController(
+        ControllerContext context, Informer nodes, AddressPool addresses, PodRanges ranges) {
     private static final int WORKERS = 16;
     private static final int MAX_LABEL_LENGTH = 63;
 
-    private final ControllerContext context;
-    private final Informer nodes;
-    private final AddressPool addresses;
-    private final PodRanges ranges;
-
-    private NodeStatusController(
-            ControllerContext context, AddressPool addresses, PodRanges ranges) {
-        this.context = context;
-        this.nodes = context.informer(ApiKind.NODE);
-        this.addresses = addresses;
-        this.ranges = ranges;
-    }
-
-    static void register(ControllerContext context, AddressPool addresses, PodRanges ranges) {
-        var statuses = new NodeStatusController(context, addresses, ranges);
-        context.controller("node-status", WORKERS, statuses::sync).watch(statuses.nodes);
-        context.listen(statuses.nodes, statuses::warnOfNewProblems);
+    void register() {
+        context.controller("node-status", WORKERS, this::sync).watch(nodes);
+        context.listen(nodes, this::warnOfNewProblems);
     }
 
     /// Adds the labels that every kubelet sets, unless the node has them.

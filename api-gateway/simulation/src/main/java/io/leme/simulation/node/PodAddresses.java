@@ -20,10 +20,9 @@ public final class PodAddresses {
     private static final int SKIPPED_AT_START = 2;
 
     private static final ObjectIndex HELD_ADDRESS =
-            new ObjectIndex(pod ->
-                    pod.status().has("podIP") && !pod.asPod().isTerminal()
-                            ? List.of(pod.status().path("podIP").asText())
-                            : List.of());
+            ObjectIndex.where(
+                    pod -> pod.status().has("podIP") && !pod.asPod().isTerminal(),
+                    pod -> pod.status().path("podIP").asText());
 
     private final Reservations reservations;
 

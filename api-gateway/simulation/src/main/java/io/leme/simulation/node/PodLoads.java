@@ -1,8 +1,5 @@
 package io.leme.simulation.node;
 
-import static java.util.Objects.requireNonNull;
-
-import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.PodPhase;
 import io.leme.simulation.informer.Informer;
@@ -24,12 +21,14 @@ final class PodLoads {
     private static final ComputeUsage IDLE = ComputeUsage.of("1m", "16Mi");
 
     private final Informer pods;
-    private final Map<ApiKind, Informer> workloads;
+    private final Informer replicaSets;
+    private final List<Informer> workloads;
 
     /// By the uid of the controller.
     private final Map<String, Long> readyCounts = new HashMap<>();
 
-    PodLoads(Informer pods, Map<ApiKind, Informer> workloads) {
+    PodLoads(Informer pods, Informer replicaSets, List<Informer> workloads) {
+        this.replicaSets = replicaSets;
         this.pods = pods;
         this.workloads = workloads;
     }
@@ -85,13 +84,7 @@ final class PodLoads {
     }
 
     private Optional<KubeObject> controllerOf(KubeObject object) {
-        return object.controller()
-                .flatMap(owner ->
-                        workloads.values().stream()
-                                .filter(informer -> owner.is(informer.kind()))
-                                .findAny()
-                                .flatMap(informer ->
-                                        informer.get(object.namespace(), owner.name())));
+        return Informer.ownerAmong(workloads, object);
     }
 
     /// How many pods share the total with this one, itself included.
@@ -106,8 +99,7 @@ final class PodLoads {
     }
 
     private long readyPods(KubeObject workload) {
-        Stream<KubeObject> sets =
-                requireNonNull(workloads.get(ApiKind.REPLICA_SET)).controlledBy(workload).stream();
+        Stream<KubeObject> sets = replicaSets.controlledBy(workload).stream();
         return Stream.concat(Stream.of(workload), sets)
                 .flatMap(owner -> pods.controlledBy(owner).stream())
                 .filter(PodLoads::serves)

@@ -24,7 +24,7 @@ import java.util.Optional;
 /// Simulated nodes get theirs by [#addTo], with a write that they make anyway.
 ///
 /// Threads: any.
-public final class PodRanges {
+final class PodRanges {
     private static final long RANGE_SIZE =
             1L << (Integer.SIZE - NetworkSettings.NODE_PREFIX_LENGTH);
 
@@ -47,7 +47,7 @@ public final class PodRanges {
     }
 
     /// @param clusterCidr empty to give nodes no ranges
-    public static PodRanges register(ControllerContext context, Optional<IpNetwork> clusterCidr) {
+    static PodRanges register(ControllerContext context, Optional<IpNetwork> clusterCidr) {
         var self =
                 new PodRanges(context, clusterCidr.map(Ipv4Range::of).orElse(new Ipv4Range(0, 0)));
         if (clusterCidr.isPresent()) {
@@ -73,7 +73,7 @@ public final class PodRanges {
     }
 
     /// Sets the range of a node that is about to be written, unless it has one or none is free.
-    public void addTo(ObjectNode node) {
+    void addTo(ObjectNode node) {
         if (!hasRange(node.path("spec"))) {
             reservations
                     .reserve(
@@ -97,7 +97,7 @@ public final class PodRanges {
         KubeObject node = change.object();
         if (change instanceof Change.Deleted) {
             reservations.release(node.key());
-            nodes.indexed(WITHOUT_RANGE, "").forEach(waiting -> controller.enqueue(waiting.key()));
+            controller.enqueueAll(nodes.indexed(WITHOUT_RANGE, ""));
         } else if (hasRange(node.spec())) {
             reservations.release(node.key());
         } else {

@@ -10,6 +10,7 @@ import io.leme.machinery.placement.Tolerations;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
@@ -19,6 +20,7 @@ import io.leme.simulation.node.assumed.AssumedObjects;
 import io.leme.simulation.node.pod.PodChecks;
 import io.leme.simulation.node.pod.PodHost;
 import io.leme.simulation.node.pod.PodLifecycle;
+import io.leme.simulation.node.pod.PodResize;
 import io.leme.simulation.node.pod.PodStep;
 import io.leme.simulation.node.pod.TrustBundles;
 import java.time.Duration;
@@ -32,6 +34,16 @@ import java.util.stream.Stream;
 /// Admits the pods of simulated nodes, writes their statuses, and deletes them once they have
 /// stopped.
 final class PodWorkers {
+    /// By namespace, the bound pods with a container that is yet to start.
+    private static final ObjectIndex STARTING =
+            ObjectIndex.where(PodWorkers::isStarting, KubeObject::namespace);
+
+    /// By node, the pods that wait for room to grow.
+    private static final ObjectIndex RESIZING =
+            ObjectIndex.where(
+                    pod -> pod.condition(PodResize.PENDING).isTrue(),
+                    pod -> pod.asPod().nodeName());
+
     private static final int WORKERS = 32;
 
     /// Pods of this priority and above are never evicted.
@@ -70,11 +82,10 @@ final class PodWorkers {
 
     static void register(ControllerContext context, SimulationSettings settings) {
         var workers = new PodWorkers(context, settings);
-        var triggers = new PodTriggers(workers.pods, workers.controller);
         context.onRestored(workers.pods, workers.records::remove);
-        context.listen(workers.pods, triggers::onPod);
-        context.listen(workers.nodes, triggers::onNode);
-        workers.references.informers().forEach(each -> context.listen(each, triggers::onReference));
+        context.listen(workers.pods, workers::onPod);
+        context.listen(workers.nodes, workers::onNode);
+        workers.references.informers().forEach(each -> context.listen(each, workers::onReference));
     }
 
     private void sync(NamespacedName key) {
@@ -241,5 +252,48 @@ final class PodWorkers {
                     .filter(other -> other.annotation(PodView.COMPLETION_INDEX).equals(index))
                     .count();
         }
+    }
+
+    private static boolean isStarting(KubeObject pod) {
+        return pod.asPod().isScheduled()
+                && !pod.asPod().isTerminal()
+                && (pod.asPod().is(PodPhase.PENDING) || pod.status().findValue("waiting") != null);
+    }
+
+    private void onPod(Change change) {
+        String node = change.object().asPod().nodeName();
+        if (!node.isEmpty()) {
+            controller.enqueue(change.object().key());
+            enqueue(RESIZING, node);
+        }
+    }
+
+    private void onNode(Change change) {
+        if (change.affects(PodWorkers::forPods)) {
+            enqueue(ObjectIndex.NODE_NAME, change.object().name());
+        }
+    }
+
+    /// @param change of a namespace, or of an object that pods in its namespace may refer to
+    private void onReference(Change change) {
+        KubeObject object = change.object();
+        if (!(change instanceof Change.Deleted)) {
+            enqueue(STARTING, object.namespace().isEmpty() ? object.name() : object.namespace());
+        }
+    }
+
+    /// The parts of a node that the statuses of its pods depend on; empty if it runs no pods.
+    private static Optional<List<Object>> forPods(KubeObject object) {
+        return SimulatedNode.of(object)
+                .filter(SimulatedNode::runsPods)
+                .map(node ->
+                        List.of(
+                                node.address(),
+                                node.evictingPressures(),
+                                object.asNode().allocatable()));
+    }
+
+    private void enqueue(ObjectIndex index, String value) {
+        controller.enqueueAll(pods.indexed(index, value));
     }
 }

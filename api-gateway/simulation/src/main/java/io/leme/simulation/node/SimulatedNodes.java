@@ -3,6 +3,7 @@ package io.leme.simulation.node;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.informer.ControllerContext;
+import io.leme.simulation.informer.Informer;
 
 /// Starts the simulated nodes.
 public final class SimulatedNodes {
@@ -10,10 +11,11 @@ public final class SimulatedNodes {
     private SimulatedNodes() {}
 
     public static void register(ControllerContext context, SimulationSettings settings) {
-        var addresses = new AddressPool(context.informer(ApiKind.NODE));
+        Informer nodes = context.informer(ApiKind.NODE);
+        var addresses = new AddressPool(nodes);
         PodRanges ranges = PodRanges.register(context, settings.network().clusterCidr());
-        NodeRegistration.register(context, addresses, ranges, settings.nodes());
-        NodeStatusController.register(context, addresses, ranges);
+        new NodeRegistration(context, nodes, addresses, ranges).register(settings.nodes());
+        new NodeStatusController(context, nodes, addresses, ranges).register();
         NodeHeartbeats.register(context);
         PodWorkers.register(context, settings);
     }

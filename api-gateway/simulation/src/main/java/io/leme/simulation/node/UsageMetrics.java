@@ -11,12 +11,12 @@ import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Computes the objects of `metrics.k8s.io` for the simulated nodes that run pods, and for their
@@ -33,20 +33,14 @@ public final class UsageMetrics {
     private final ControllerContext context;
     private final Informer pods;
     private final Informer nodes;
-    private final Map<ApiKind, Informer> workloads;
+    private final List<Informer> workloads;
 
     public UsageMetrics(ControllerContext context) {
         this.context = context;
         this.pods = context.informer(ApiKind.POD);
         this.nodes = context.informer(ApiKind.NODE);
-        this.workloads =
-                Stream.of(
-                                ApiKind.DEPLOYMENT,
-                                ApiKind.REPLICA_SET,
-                                ApiKind.STATEFUL_SET,
-                                ApiKind.DAEMON_SET,
-                                ApiKind.REPLICATION_CONTROLLER)
-                        .collect(Collectors.toUnmodifiableMap(kind -> kind, context::informer));
+        this.workloads = new ArrayList<>(context.scalableWorkloads());
+        workloads.add(context.informer(ApiKind.DAEMON_SET));
     }
 
     /// Sorted by namespace and name.
@@ -54,7 +48,7 @@ public final class UsageMetrics {
     /// @param namespace empty for all namespaces
     public List<ObjectNode> ofPods(
             String namespace, LabelSelector labels, Predicate<NamespacedName> wanted) {
-        var loads = new PodLoads(pods, workloads);
+        var loads = new PodLoads(pods, context.informer(ApiKind.REPLICA_SET), workloads);
         List<KubeObject> found = namespace.isEmpty() ? pods.all() : pods.select(namespace, labels);
         return selected(found, labels, wanted)
                 .filter(pod ->
@@ -67,7 +61,7 @@ public final class UsageMetrics {
 
     /// Sorted by name.
     public List<ObjectNode> ofNodes(LabelSelector labels, Predicate<NamespacedName> wanted) {
-        var loads = new PodLoads(pods, workloads);
+        var loads = new PodLoads(pods, context.informer(ApiKind.REPLICA_SET), workloads);
         return selected(nodes.all(), labels, wanted)
                 .filter(UsageMetrics::reports)
                 .map(node -> nodeMetrics(node, loads))

@@ -1,6 +1,5 @@
 package io.leme.simulation.scheduler;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
@@ -13,6 +12,7 @@ import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.Statuses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,10 +95,9 @@ final class FailureWriter {
 
     /// The update has the pod's resource version as a precondition, so it can't hit a bound pod.
     private void writeStatus(KubeObject pod, Failure failure) {
-        ObjectNode status =
-                withCondition(
-                        pod,
-                        Condition.of("PodScheduled", false, failure.reason(), failure.message()));
+        ObjectNode condition =
+                Condition.of("PodScheduled", false, failure.reason(), failure.message());
+        ObjectNode status = Statuses.with(pod, observed(pod, condition), context.now());
         if (failure.nominatedNode().isEmpty()) {
             status.remove("nominatedNodeName");
         } else {
@@ -115,17 +114,8 @@ final class FailureWriter {
         }
     }
 
-    private ObjectNode withCondition(KubeObject pod, ObjectNode condition) {
-        ObjectNode status = pod.copyOfStatus();
-        Condition.set(status, observed(pod, condition), context.now());
-        return status;
-    }
-
     private static ObjectNode observed(KubeObject pod, ObjectNode condition) {
-        condition.putNull("lastProbeTime");
-        return pod.generation() == 0
-                ? condition
-                : condition.put("observedGeneration", pod.generation());
+        return Statuses.observe(pod, condition.putNull("lastProbeTime"));
     }
 
     /// Writes the nomination first, so that the room stays reserved after a restart.
@@ -139,15 +129,13 @@ final class FailureWriter {
                     events.normal(victim, "Preempted", message);
                 }
             }
-            context.awaitWrites();
+            context.tryAwaitWrites();
         } catch (ApiException refused) {
             if (refused.is(StatusReason.CONFLICT)) {
                 throw refused;
             }
             return new SchedulerInbox.WriteFailed(
                     pod.key(), pod.uid(), "preemption: " + refused.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
         return new SchedulerInbox.VictimsDeleted(pod.key(), pod.uid());
     }
@@ -156,12 +144,11 @@ final class FailureWriter {
     private boolean delete(KubeObject victim) {
         ObjectNode condition =
                 Condition.of(
-                        Preemption.CONDITION,
+                        Statuses.DISRUPTION_TARGET,
                         true,
                         Preemption.REASON,
                         Scheduler.NAME + ": preempting to accommodate a higher priority pod");
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        Condition.set(patch.putObject("status"), observed(victim, condition), context.now());
+        ObjectNode patch = Statuses.patch(observed(victim, condition), context.now());
         return client.patchIfPresent(victim, "status", patch).isPresent() && client.delete(victim);
     }
 }

@@ -100,7 +100,7 @@ final class PodBinder {
     }
 
     void bind(KubeObject pod, VolumePlan plan) {
-        var assignment = new Assignment(pod, plan, wallTime().plus(VOLUME_TIMEOUT));
+        var assignment = new Assignment(pod, plan, context.wallTime().plus(VOLUME_TIMEOUT));
         if (!plan.isEmpty()) {
             withClaims.add(assignment);
         }
@@ -141,7 +141,7 @@ final class PodBinder {
             if (isStillWanted(assignment)) {
                 if (!areVolumesReady(assignment)) {
                     controller.enqueueAfterWallTime(
-                            key, Duration.between(wallTime(), assignment.deadline));
+                            key, Duration.between(context.wallTime(), assignment.deadline));
                     return;
                 }
                 send(assignment);
@@ -169,7 +169,7 @@ final class PodBinder {
         if (plan.isEmpty()) {
             return true;
         }
-        if (!wallTime().isBefore(assignment.deadline)) {
+        if (!context.wallTime().isBefore(assignment.deadline)) {
             throw new PlanFailedException("context deadline exceeded");
         }
         if (!assignment.volumesRequested) {
@@ -214,11 +214,7 @@ final class PodBinder {
     /// bound the pod, and the loop must not give its room to another pod then.
     private void fail(Assignment assignment, String message) {
         finish(assignment);
-        try {
-            context.awaitWrites();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        context.tryAwaitWrites();
         inbox.add(
                 new SchedulerInbox.WriteFailed(
                         assignment.pod.key(), assignment.pod.uid(), message));
@@ -227,9 +223,5 @@ final class PodBinder {
     private void finish(Assignment assignment) {
         assignments.remove(assignment.pod.key(), assignment);
         withClaims.remove(assignment);
-    }
-
-    private Instant wallTime() {
-        return context.clock().wallTimers().instant();
     }
 }

@@ -5,6 +5,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.PreemptionPolicy;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.Statuses;
 import io.leme.simulation.scheduler.filter.FilterChain;
 import io.leme.simulation.scheduler.filter.NodeRejection;
 import io.leme.simulation.scheduler.filter.Obstacle;
@@ -21,7 +22,6 @@ import java.util.random.RandomGenerator;
 ///
 /// Threads: the scheduling loop.
 final class Preemption {
-    static final String CONDITION = "DisruptionTarget";
     static final String REASON = "PreemptionByScheduler";
 
     private static final String PREFIX = "preemption: ";
@@ -122,6 +122,7 @@ final class Preemption {
         return node.pods().stream()
                 .filter(other -> other.terminating() && other.priority() < pod.priority())
                 .flatMap(other -> pods.get(other.key()).stream())
-                .anyMatch(other -> other.condition(CONDITION).reason().equals(REASON));
+                .anyMatch(other ->
+                        other.condition(Statuses.DISRUPTION_TARGET).reason().equals(REASON));
     }
 }

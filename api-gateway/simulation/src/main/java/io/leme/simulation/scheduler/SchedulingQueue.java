@@ -1,6 +1,7 @@
 package io.leme.simulation.scheduler;
 
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.workqueue.Backoff;
 import io.leme.simulation.scheduler.filter.Obstacle;
 import io.leme.simulation.scheduler.model.PendingPod;
 import java.time.Duration;
@@ -30,8 +31,8 @@ final class SchedulingQueue {
     /// More hints than this are replaced by one that lets all pods try.
     private static final int MAX_HINTS = 256;
 
-    private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(10);
+    private static final Backoff PAUSES =
+            new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
     private final Map<NamespacedName, QueuedPod> all = new HashMap<>();
     private final NavigableSet<QueuedPod> ready = new TreeSet<>(QueuedPod.ORDER);
@@ -90,8 +91,7 @@ final class SchedulingQueue {
 
     void backOff(QueuedPod queued, Instant now) {
         take(queued);
-        Duration pause = FIRST_BACKOFF.multipliedBy(1L << Math.min(queued.errors++, Byte.SIZE));
-        queued.backoffEnd = now.plus(pause.compareTo(MAX_BACKOFF) < 0 ? pause : MAX_BACKOFF);
+        queued.backoffEnd = now.plus(PAUSES.after(++queued.errors));
         backingOff.add(queued);
     }
 

@@ -2,7 +2,6 @@ package io.leme.simulation.scheduler;
 
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.apiclient.OwnerReference;
 import io.leme.machinery.meta.selector.LabelRequirement;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.simulation.informer.ControllerContext;
@@ -11,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Finds the pods from which a pod is spread by default: those that its Services and its
 /// ReplicaSet, StatefulSet or ReplicationController all select.
@@ -22,25 +20,16 @@ final class SiblingSelectors {
     SiblingSelectors(ControllerContext context) {
         this.services = context.informer(ApiKind.SERVICE);
         this.owners =
-                Stream.of(ApiKind.REPLICA_SET, ApiKind.STATEFUL_SET, ApiKind.REPLICATION_CONTROLLER)
-                        .map(context::informer)
-                        .toList();
+                context.informers(
+                        ApiKind.REPLICA_SET, ApiKind.STATEFUL_SET, ApiKind.REPLICATION_CONTROLLER);
     }
 
     /// Empty if the pod has neither a Service nor such an owner.
     Optional<LabelSelector> of(KubeObject pod) {
         Set<LabelRequirement> all = new LinkedHashSet<>();
-        pod.controller().ifPresent(owner -> all.addAll(ofOwner(pod, owner)));
+        Informer.ownerAmong(owners, pod)
+                .ifPresent(owner -> all.addAll(owner.podSelector().requirements()));
         services.selecting(pod).forEach(each -> all.addAll(each.podSelector().requirements()));
         return all.isEmpty() ? Optional.empty() : Optional.of(new LabelSelector(List.copyOf(all)));
-    }
-
-    private List<LabelRequirement> ofOwner(KubeObject pod, OwnerReference owner) {
-        return owners.stream()
-                .filter(informer -> owner.is(informer.kind()))
-                .findFirst()
-                .flatMap(informer -> informer.get(pod.namespace(), owner.name()))
-                .map(found -> found.podSelector().requirements())
-                .orElse(List.of());
     }
 }

@@ -61,7 +61,7 @@ abstract class ProxyFixture extends ClusterFixture implements PodServers {
     }
 
     final ControllerContext startProxy(boolean external) {
-        return run(context -> ServiceProxy.register(context, shared, external, this));
+        return run(context -> ServiceProxy.register(context, external, this));
     }
 
     final void createPod(String name, String node) {

@@ -16,7 +16,7 @@ class SimulatedAddressesTest extends ClusterFixture {
     private ControllerContext start() {
         return run(context -> {
             LoadBalancerController.register(context);
-            IngressAddresses.register(context, shared);
+            IngressAddresses.register(context);
         });
     }
 

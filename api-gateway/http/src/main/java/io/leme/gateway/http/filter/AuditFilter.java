@@ -26,10 +26,10 @@ import java.util.regex.Pattern;
 /// authentication, and [#receive] follows it, because the policy depends on the user.
 ///
 /// `ResponseComplete` is recorded before the response is sent, unless that is a stream.
-public record AuditFilter(AuditTrail trail) {
+record AuditFilter(AuditTrail trail) {
     private static final Pattern DISCOVERY = Pattern.compile("/apis?(/.*)?");
 
-    public Reply handle(Exchange exchange, Handler next) {
+    Reply handle(Exchange exchange, Handler next) {
         RequestAudit audit = trail.open(describe(exchange));
         exchange.setAudit(audit);
         Reply reply;
@@ -47,7 +47,7 @@ public record AuditFilter(AuditTrail trail) {
     }
 
     /// Records `RequestReceived`.
-    public static Reply receive(Exchange exchange, Handler next) {
+    static Reply receive(Exchange exchange, Handler next) {
         exchange.audit().ifPresent(audit -> audit.receive(exchange.user()));
         if (Thread.currentThread().isInterrupted()) {
             throw ApiErrors.timeout("the audit backend has not answered in time");

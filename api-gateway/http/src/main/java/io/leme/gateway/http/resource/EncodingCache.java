@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// entry leaves first: a list that follows another finds its items, and so catches up with it.
 ///
 /// Threads: any.
-public final class EncodingCache {
+final class EncodingCache {
     private static final int ENTRY_BYTES = 256;
 
     private final long limitBytes;
@@ -21,16 +21,16 @@ public final class EncodingCache {
 
     private record Key(ApiObject object, Object form) {}
 
-    public EncodingCache(long limitBytes) {
+    EncodingCache(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
     /// Counts a reader until it calls [#leave]. Nothing is kept for a single one.
-    public void join() {
+    void join() {
         readers.incrementAndGet();
     }
 
-    public synchronized void leave() {
+    synchronized void leave() {
         if (readers.decrementAndGet() == 1 && bytes > 0) {
             entries.clear();
             bytes = 0;
@@ -39,7 +39,7 @@ public final class EncodingCache {
 
     /// @param form equal for equal encodings of an object
     /// @return shared, not to be changed
-    public byte[] get(ApiObject object, Object form, Supplier<byte[]> encode) {
+    byte[] get(ApiObject object, Object form, Supplier<byte[]> encode) {
         if (readers.get() < 2) {
             return encode.get();
         }

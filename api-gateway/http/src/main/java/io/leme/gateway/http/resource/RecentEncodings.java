@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: any. The response and the event loops reach a new version at about the same time, so
 /// those that come second wait for the first.
-public final class RecentEncodings {
+final class RecentEncodings {
     private static final int SLOTS = 1024;
 
     /// By resource version, so that consecutive events don't displace each other.
@@ -37,7 +37,7 @@ public final class RecentEncodings {
     /// @param encode the same encoding in all calls
     /// @return shared, not to be changed
     @SuppressWarnings("ReferenceEquality") // A dry run has other content at the same version.
-    public byte[] get(ApiObject object, Function<ApiObject, byte[]> encode) {
+    byte[] get(ApiObject object, Function<ApiObject, byte[]> encode) {
         int slot = Math.floorMod(object.resourceVersion(), SLOTS);
         WeakReference<Encoded> weak = slots.get(slot);
         Encoded known = weak == null ? null : weak.get();

@@ -4,14 +4,11 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
-import io.leme.simulation.controller.owner.SyncPacing;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,33 +21,19 @@ import java.util.concurrent.ConcurrentHashMap;
 /// A change of the pods or of the target causes an evaluation only if the target has exactly its
 /// replicas, all ready. While pods start or stop, their metrics do not show the lasting load, and
 /// each rescaling would cause the next.
-public final class AutoscalerController {
-    private static final String NAME = "horizontal-pod-autoscaler";
+public final class AutoscalerController extends ObjectController {
     private static final int WORKERS = 2;
 
-    private final ControllerContext context;
-    private final ApiClient client;
     private final ApiClient annotated;
-    private final EventRecorder events;
-    private final Informer autoscalers;
     private final Informer pods;
-    private final Controller controller;
-    private final SyncPacing pacing;
 
     /// One entry for each autoscaler that exists.
     private final Map<NamespacedName, AutoscalerState> states = new ConcurrentHashMap<>();
 
     private AutoscalerController(ControllerContext context) {
-        this.context = context;
-        this.client = context.clientOf(NAME);
-        this.annotated =
-                context.client(
-                        User.authenticated("system:metrics-simulation", "", List.of(User.MASTERS)));
-        this.events = context.events(client, NAME);
-        this.autoscalers = context.informer(ApiKind.AUTOSCALER);
+        super(context, ApiKind.AUTOSCALER, WORKERS, "horizontal-pod-autoscaler");
+        this.annotated = context.administrator("system:metrics-simulation");
         this.pods = context.informer(ApiKind.POD);
-        this.controller = context.controller(NAME, WORKERS, this::sync);
-        this.pacing = new SyncPacing(context, controller);
     }
 
     public static void register(ControllerContext context) {
@@ -58,7 +41,7 @@ public final class AutoscalerController {
     }
 
     private void listen() {
-        controller.watch(autoscalers, change -> !keepsSpec(change) || !keepsAnnotations(change));
+        controller.watch(objects, AutoscalerController::affectsScaling);
         context.listen(context.informer(ApiKind.NAMESPACE), this::metricsChanged);
         context.listen(context.informer(ApiKind.SERVICE), this::metricsChanged);
         context.listen(pods, this::podChanged);
@@ -66,36 +49,25 @@ public final class AutoscalerController {
             states.keySet().forEach(controller::enqueue);
             states.clear();
         });
-        for (ApiKind kind :
-                List.of(
-                        ApiKind.DEPLOYMENT,
-                        ApiKind.STATEFUL_SET,
-                        ApiKind.REPLICA_SET,
-                        ApiKind.REPLICATION_CONTROLLER)) {
-            context.listen(context.informer(kind), this::workloadChanged);
-        }
+        context.scalableWorkloads().forEach(each -> context.listen(each, this::workloadChanged));
     }
 
-    private static boolean keepsSpec(Change change) {
-        return change instanceof Change.Updated(KubeObject before, KubeObject after)
-                && before.spec().equals(after.spec());
+    private static boolean affectsScaling(Change change) {
+        return change.affects(KubeObject::spec) || affectsAnnotations(change);
     }
 
-    private static boolean keepsAnnotations(Change change) {
-        return change instanceof Change.Updated(KubeObject before, KubeObject after)
-                && before.metadata()
-                        .path("annotations")
-                        .equals(after.metadata().path("annotations"));
+    private static boolean affectsAnnotations(Change change) {
+        return change.affects(object -> object.metadata().path("annotations"));
     }
 
     /// Notices a target that is created after its autoscaler, is scaled by somebody else, or gets
     /// another simulated load by an annotation.
     private void workloadChanged(Change change) {
-        if (keepsSpec(change) && keepsAnnotations(change)) {
+        if (!affectsScaling(change)) {
             return;
         }
         KubeObject workload = change.object();
-        for (KubeObject autoscaler : autoscalers.in(workload.namespace())) {
+        for (KubeObject autoscaler : objects.in(workload.namespace())) {
             if (autoscaler.spec().at("/scaleTargetRef/name").asText().equals(workload.name())) {
                 controller.enqueue(autoscaler.key());
             }
@@ -106,18 +78,18 @@ public final class AutoscalerController {
     private void metricsChanged(Change change) {
         KubeObject object = change.object();
         String namespace = object.namespace().isEmpty() ? object.name() : object.namespace();
-        List<KubeObject> readers = autoscalers.in(namespace);
+        List<KubeObject> readers = objects.in(namespace);
         if (!readers.isEmpty()
-                && !keepsAnnotations(change)
+                && affectsAnnotations(change)
                 && change.anyState(MetricAnnotation::isOn)) {
-            readers.forEach(autoscaler -> controller.enqueue(autoscaler.key()));
+            controller.enqueueAll(readers);
         }
     }
 
     private void podChanged(Change change) {
-        for (KubeObject autoscaler : autoscalers.in(change.object().namespace())) {
+        for (KubeObject autoscaler : objects.in(change.object().namespace())) {
             if (change.anyState(pod -> selects(autoscaler, pod))) {
-                pacing.enqueue(
+                controller.enqueuePaced(
                         autoscaler.key(), autoscaler.status().path("currentReplicas").asInt());
             }
         }
@@ -128,12 +100,14 @@ public final class AutoscalerController {
         return state != null && state.selects(pod);
     }
 
-    private void sync(NamespacedName key) {
-        KubeObject autoscaler = autoscalers.get(key).orElse(null);
-        if (autoscaler == null) {
-            states.remove(key);
-            return;
-        }
+    @Override
+    protected void forget(NamespacedName key) {
+        states.remove(key);
+    }
+
+    @Override
+    protected void sync(KubeObject autoscaler) {
+        NamespacedName key = autoscaler.key();
         AutoscalerState state =
                 states.compute(
                         key,
@@ -143,7 +117,7 @@ public final class AutoscalerController {
                                         : new AutoscalerState(autoscaler));
         evaluate(autoscaler, state);
         state.nextChange().ifPresent(at -> controller.enqueueAt(key, at));
-        controller.enqueueAfterWallTime(key, state.untilInterval(wallTime()));
+        controller.enqueueAfterWallTime(key, state.untilInterval(context.wallTime()));
     }
 
     private void evaluate(KubeObject autoscaler, AutoscalerState state) {
@@ -159,7 +133,7 @@ public final class AutoscalerController {
                 selector.map(each -> pods.select(autoscaler.namespace(), each)).orElse(List.of());
         Optional<Instant> nextChange = Optional.empty();
         if (target.isPresent()) {
-            if (!state.isDue(autoscaler, now, wallTime())
+            if (!state.isDue(autoscaler, now, context.wallTime())
                     && canWait(target.get(), selected, autoscaler)) {
                 return;
             }
@@ -171,7 +145,7 @@ public final class AutoscalerController {
                             state.history(target.get()));
         }
         evaluation.writeStatus();
-        state.evaluated(autoscaler, wallTime(), nextChange);
+        state.evaluated(autoscaler, context.wallTime(), nextChange);
     }
 
     /// Whether the evaluation waits until the target has settled. It does not if the target is
@@ -183,14 +157,10 @@ public final class AutoscalerController {
     }
 
     private List<NamespacedName> autoscalersOf(String namespace, List<KubeObject> selected) {
-        return autoscalers.in(namespace).stream()
+        return objects.in(namespace).stream()
                 .filter(other -> selected.stream().anyMatch(pod -> selects(other, pod)))
                 .map(KubeObject::key)
                 .sorted()
                 .toList();
-    }
-
-    private Instant wallTime() {
-        return context.clock().wallTimers().instant();
     }
 }

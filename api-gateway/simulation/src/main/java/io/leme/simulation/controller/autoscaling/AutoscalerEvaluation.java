@@ -7,8 +7,11 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.informer.EventRecorder;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /// One evaluation of an autoscaler: decides the size of its target, sets it, and reports why.
 final class AutoscalerEvaluation {
@@ -75,10 +78,8 @@ final class AutoscalerEvaluation {
             status.desired(0);
         } else if (current != 0 && !behavior.allows(current)) {
             apply(target, nearestBound(current, behavior), history);
-        } else {
-            Optional<ScaleDecision> recommendation =
-                    new Recommender(client, events, autoscaler, status, values, now)
-                            .recommend(target, pods, autoscalers, behavior);
+        } else if (hasOwnPods(target, autoscalers)) {
+            Optional<ScaleDecision> recommendation = fromMetrics(target, pods, behavior);
             if (recommendation.isPresent()) {
                 return approach(recommendation.get(), target, behavior, history);
             }
@@ -96,8 +97,7 @@ final class AutoscalerEvaluation {
             if (!rescaled || !refused.is(StatusReason.CONFLICT)) {
                 throw refused;
             }
-            client.find(autoscaler.kind(), autoscaler.key())
-                    .filter(found -> found.uid().equals(autoscaler.uid()))
+            client.reread(autoscaler)
                     .ifPresent(found -> client.updateStatus(found, status.toJson()));
         }
     }
@@ -164,4 +164,87 @@ final class AutoscalerEvaluation {
         status.scaledToZero(zero, decision.replicas() == 0);
         rescaled = true;
     }
+
+    private boolean hasOwnPods(ScaleTarget target, List<NamespacedName> autoscalers) {
+        if (target.selectorText().isEmpty()) {
+            events.warning(autoscaler, "SelectorRequired", "selector is required");
+            status.active(false, "InvalidSelector", "the HPA target's scale is missing a selector");
+        } else if (target.selector().isEmpty()) {
+            refuseSelector(
+                    "InvalidSelector",
+                    "couldn't convert selector into a corresponding internal selector object: "
+                            + target.selectorText());
+        } else if (autoscalers.size() > 1) {
+            String names =
+                    autoscalers.stream().map(NamespacedName::path).collect(Collectors.joining(" "));
+            refuseSelector(
+                    "AmbiguousSelector",
+                    "pods by selector %s are controlled by multiple HPAs: [%s]"
+                            .formatted(target.selectorText(), names));
+        } else {
+            return true;
+        }
+        return false;
+    }
+
+    private void refuseSelector(String reason, String message) {
+        events.warning(autoscaler, reason, message);
+        status.active(false, reason, message);
+    }
+
+    /// While a metric fails, the others may only scale up, because the failing one might be high.
+    private Optional<ScaleDecision> fromMetrics(
+            ScaleTarget target, List<KubeObject> pods, ScalingBehavior behavior) {
+        var usage =
+                new TargetUsage(client, autoscaler.namespace(), target.selector().orElseThrow());
+        var metrics = new MetricProposals(usage, values, pods, target, behavior, now);
+        List<MetricOutcome> outcomes =
+                autoscaler.spec().path("metrics").valueStream().map(metrics::of).toList();
+        status.metrics(outcomes);
+        List<MetricOutcome.Failure> failures = new ArrayList<>();
+        List<MetricOutcome.Proposal> proposals = new ArrayList<>();
+        for (MetricOutcome outcome : outcomes) {
+            switch (outcome) {
+                case MetricOutcome.Failure failure -> failures.add(failure);
+                case MetricOutcome.Proposal proposal -> proposals.add(proposal);
+            }
+        }
+        failures.forEach(
+                failure -> events.warning(autoscaler, failure.reason(), failure.message()));
+        Optional<MetricOutcome.Proposal> highest =
+                proposals.stream()
+                        .max(Comparator.comparingInt(MetricOutcome.Proposal::replicas))
+                        .filter(best -> failures.isEmpty() || best.replicas() >= target.replicas());
+        if (highest.isEmpty()) {
+            reportFailure(failures.getFirst(), failures.size(), outcomes.size());
+            return Optional.empty();
+        }
+        MetricOutcome.Proposal best = highest.get();
+        status.active(
+                true,
+                "ValidMetricFound",
+                "the HPA was able to successfully calculate a replica count from " + best.metric());
+        boolean below = best.replicas() < target.replicas();
+        return Optional.of(
+                new ScaleDecision(
+                        best.replicas(),
+                        below ? "All metrics below target" : best.metric() + " above target"));
+    }
+
+    private void reportFailure(MetricOutcome.Failure first, int failed, int all) {
+        status.active(
+                false,
+                first.reason(),
+                "the HPA was unable to compute the replica count: " + first.message());
+        events.warning(
+                autoscaler,
+                "FailedComputeMetricsReplicas",
+                "invalid metrics (%d invalid out of %d), first error is: failed to get %s: %s"
+                        .formatted(failed, all, first.subject(), first.message()));
+    }
+
+    /// A size for the target of an autoscaler.
+    ///
+    /// @param reason for the event `SuccessfulRescale`
+    record ScaleDecision(int replicas, String reason) {}
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
+import io.leme.simulation.informer.Statuses;
 import java.time.Instant;
 import java.util.List;
 
@@ -18,9 +19,7 @@ final class AutoscalerStatus {
         this.status = autoscaler.copyOfStatus();
         this.now = now;
         // Autoscalers have a generation from Kubernetes 1.37 on.
-        if (autoscaler.generation() > 0) {
-            status.put("observedGeneration", autoscaler.generation());
-        }
+        Statuses.observe(autoscaler, status);
     }
 
     ObjectNode toJson() {
@@ -29,11 +28,7 @@ final class AutoscalerStatus {
 
     /// Notes the size of the target, and drops the metrics of the last evaluation.
     void observed(int replicas) {
-        if (replicas == 0) {
-            status.remove("currentReplicas");
-        } else {
-            status.put("currentReplicas", replicas);
-        }
+        Statuses.putCount(status, "currentReplicas", replicas);
         status.putNull("currentMetrics");
     }
 

@@ -8,7 +8,7 @@ import java.math.RoundingMode;
 import java.util.Optional;
 
 /// An annotation that holds the value of a metric.
-public record MetricAnnotation(String key) {
+record MetricAnnotation(String key) {
     private static final String OWN = "metric.";
     private static final int MAX_NAME_CHARS = 63;
 
@@ -33,7 +33,7 @@ public record MetricAnnotation(String key) {
     }
 
     /// Whether the object has the value of any metric.
-    public static boolean isOn(KubeObject object) {
+    static boolean isOn(KubeObject object) {
         return object.metadata()
                 .path("annotations")
                 .propertyStream()
@@ -41,7 +41,7 @@ public record MetricAnnotation(String key) {
     }
 
     /// The thousandths of a quantity; empty if the text is none.
-    public static Optional<Long> millis(String quantity) {
+    static Optional<Long> millis(String quantity) {
         return Quantity.amount(quantity)
                 .map(amount -> amount.movePointRight(3).setScale(0, RoundingMode.CEILING))
                 .map(amount -> amount.min(MAX_MILLIS).max(MAX_MILLIS.negate()).longValue());

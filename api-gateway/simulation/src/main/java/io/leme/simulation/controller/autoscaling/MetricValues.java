@@ -5,9 +5,13 @@ import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +19,13 @@ import java.util.Optional;
 
 /// Finds the values of the metrics of one autoscaler. Each `metric` has a name and a selector.
 /// Values are in thousandths of their unit. An annotation has precedence over a metrics server.
-public final class MetricValues {
+final class MetricValues {
     private final ApiClient objects;
     private final MetricServers servers;
     private final KubeObject autoscaler;
 
     /// @param objects may get objects of all kinds, whose annotations stand in for a metrics server
-    public MetricValues(ApiClient objects, AggregatedApis apis, KubeObject autoscaler) {
+    MetricValues(ApiClient objects, AggregatedApis apis, KubeObject autoscaler) {
         this.objects = objects;
         this.servers = new MetricServers(apis);
         this.autoscaler = autoscaler;
@@ -30,7 +34,7 @@ public final class MetricValues {
     /// By the name of the pod; not empty.
     ///
     /// @param target the kind of the autoscaler's target
-    public Map<String, Long> ofPods(
+    Map<String, Long> ofPods(
             JsonNode metric, ApiKind target, LabelSelector selector, List<KubeObject> pods)
             throws MetricUnavailableException {
         var own = MetricAnnotation.own(metric.path("name").asText());
@@ -62,11 +66,11 @@ public final class MetricValues {
     }
 
     /// @param described names an object in the namespace of the autoscaler, or that namespace
-    public long ofObject(JsonNode metric, JsonNode described) throws MetricUnavailableException {
+    long ofObject(JsonNode metric, JsonNode described) throws MetricUnavailableException {
         var own = MetricAnnotation.own(metric.path("name").asText());
         ApiKind kind;
         try {
-            kind = ReferencedKinds.of(objects, described);
+            kind = ScaleTarget.kindOf(objects, described);
         } catch (ApiException unknown) {
             throw MetricServers.unavailable("custom", String.valueOf(unknown.getMessage()));
         }
@@ -89,7 +93,7 @@ public final class MetricValues {
     }
 
     /// The sum of all series.
-    public long external(JsonNode metric) throws MetricUnavailableException {
+    long external(JsonNode metric) throws MetricUnavailableException {
         var own = MetricAnnotation.own(metric.path("name").asText());
         Optional<Long> annotated = own.of(autoscaler);
         if (annotated.isEmpty()) {
@@ -137,5 +141,82 @@ public final class MetricValues {
                 api,
                 "no server answers for %s.metrics.k8s.io, and there is no annotation %s"
                         .formatted(api, annotation));
+    }
+
+    /// The servers of `custom.metrics.k8s.io` and `external.metrics.k8s.io`. Each method returns
+    /// the items of the response, at least one; or nothing if there is no server.
+    record MetricServers(AggregatedApis apis) {
+        private static final String CUSTOM = "custom.metrics.k8s.io";
+        private static final User USER =
+                User.authenticated(
+                        "system:serviceaccount:kube-system:horizontal-pod-autoscaler",
+                        "",
+                        List.of("system:serviceaccounts", "system:serviceaccounts:kube-system"));
+
+        Optional<JsonNode> ofPods(String namespace, LabelSelector pods, JsonNode metric)
+                throws MetricUnavailableException {
+            return custom(namespace, "pods/*", metric, "&labelSelector=" + encode(pods.toString()));
+        }
+
+        Optional<JsonNode> ofObject(String namespace, ApiKind kind, String name, JsonNode metric)
+                throws MetricUnavailableException {
+            String resource = kind.resource() + (kind.group().isEmpty() ? "" : "." + kind.group());
+            String path =
+                    kind.equals(ApiKind.NAMESPACE) ? "metrics" : resource + "/" + encode(name);
+            return custom(namespace, path, metric, "");
+        }
+
+        Optional<JsonNode> external(String namespace, JsonNode metric)
+                throws MetricUnavailableException {
+            return items(
+                    "external",
+                    new GroupVersion("external.metrics.k8s.io", "v1beta1"),
+                    "/namespaces/%s/%s?labelSelector=%s"
+                            .formatted(namespace, name(metric), selector(metric)));
+        }
+
+        private Optional<JsonNode> custom(
+                String namespace, String path, JsonNode metric, String query)
+                throws MetricUnavailableException {
+            String target =
+                    "/namespaces/%s/%s/%s?metricLabelSelector=%s%s"
+                            .formatted(namespace, path, name(metric), selector(metric), query);
+            Optional<JsonNode> newer = items("custom", new GroupVersion(CUSTOM, "v1beta2"), target);
+            return newer.isPresent()
+                    ? newer
+                    : items("custom", new GroupVersion(CUSTOM, "v1beta1"), target);
+        }
+
+        private Optional<JsonNode> items(String api, GroupVersion version, String target)
+                throws MetricUnavailableException {
+            Optional<JsonNode> items;
+            try {
+                items = apis.get(USER, version, target).map(list -> list.path("items"));
+            } catch (ApiException failure) {
+                throw unavailable(api, String.valueOf(failure.getMessage()));
+            }
+            if (items.isPresent() && (!items.get().isArray() || items.get().isEmpty())) {
+                throw new MetricUnavailableException(
+                        "no metrics returned from " + api + " metrics API");
+            }
+            return items;
+        }
+
+        static MetricUnavailableException unavailable(String api, String why) {
+            return new MetricUnavailableException(
+                    "unable to fetch metrics from " + api + " metrics API: " + why);
+        }
+
+        private static String name(JsonNode metric) {
+            return encode(metric.path("name").asText());
+        }
+
+        private static String selector(JsonNode metric) {
+            return encode(LabelSelector.ofObject(metric.path("selector")).toString());
+        }
+
+        private static String encode(String text) {
+            return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
+        }
     }
 }

@@ -6,19 +6,13 @@ import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.view.ContainerView;
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A resource of whole pods, or of one of their containers. Amounts are thousandths of its unit.
 ///
 /// @param container empty for whole pods
 record PodResource(String name, String container) {
-    /// Empty if the quantity is absent.
-    static OptionalLong millis(JsonNode quantity) {
-        return MetricAnnotation.millis(quantity.asText())
-                .map(OptionalLong::of)
-                .orElseGet(OptionalLong::empty);
-    }
 
     /// An amount as a quantity; memory with a binary suffix where it has one.
     String format(long millis) {
@@ -28,21 +22,22 @@ record PodResource(String name, String container) {
     }
 
     /// The usage in a PodMetrics; empty unless all containers that count report it.
-    OptionalLong usage(KubeObject metrics) {
-        List<OptionalLong> amounts =
+    Optional<Long> usage(KubeObject metrics) {
+        List<Optional<Long>> amounts =
                 counted(metrics.tree().path("containers").valueStream())
-                        .map(each -> millis(each.path("usage").path(name)))
+                        .map(each ->
+                                MetricAnnotation.millis(each.path("usage").path(name).asText()))
                         .toList();
-        return amounts.isEmpty() || amounts.contains(OptionalLong.empty())
-                ? OptionalLong.empty()
-                : OptionalLong.of(amounts.stream().mapToLong(OptionalLong::getAsLong).sum());
+        return amounts.isEmpty() || amounts.contains(Optional.empty())
+                ? Optional.empty()
+                : Optional.of(amounts.stream().mapToLong(Optional::get).sum());
     }
 
     /// The pod's own request if it has one, or else the sum for its containers and sidecars.
     long request(KubeObject pod) throws MetricUnavailableException {
-        OptionalLong ofPod = requestOf(pod.spec());
+        Optional<Long> ofPod = requestOf(pod.spec());
         if (container.isEmpty() && ofPod.isPresent()) {
-            return ofPod.getAsLong();
+            return ofPod.get();
         }
         List<JsonNode> containers =
                 counted(ContainerView.running(pod.spec()).map(ContainerView::json)).toList();
@@ -52,19 +47,20 @@ record PodResource(String name, String container) {
         }
         long sum = 0;
         for (JsonNode each : containers) {
-            OptionalLong request = requestOf(each);
+            Optional<Long> request = requestOf(each);
             if (request.isEmpty()) {
                 throw new MetricUnavailableException(
                         "missing request for %s in container %s of Pod %s"
                                 .formatted(name, each.path("name").asText(), pod.name()));
             }
-            sum += request.getAsLong();
+            sum += request.get();
         }
         return sum;
     }
 
-    private OptionalLong requestOf(JsonNode containerOrPod) {
-        return millis(containerOrPod.path("resources").path("requests").path(name));
+    private Optional<Long> requestOf(JsonNode containerOrPod) {
+        return MetricAnnotation.millis(
+                containerOrPod.path("resources").path("requests").path(name).asText());
     }
 
     private Stream<JsonNode> counted(Stream<JsonNode> containers) {

@@ -5,10 +5,10 @@ import io.leme.common.syntax.GoDuration;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
+import io.leme.simulation.informer.ApiFields;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -49,7 +48,7 @@ final class TargetUsage {
         /// @param starting whether the sample of a pod is that of its start-up
         static Samples of(
                 List<KubeObject> pods,
-                Function<KubeObject, OptionalLong> usage,
+                Function<KubeObject, Optional<Long>> usage,
                 Predicate<KubeObject> starting)
                 throws MetricUnavailableException {
             var samples = new Samples(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>());
@@ -62,7 +61,7 @@ final class TargetUsage {
             return samples;
         }
 
-        private void add(KubeObject pod, OptionalLong usage, Predicate<KubeObject> starting) {
+        private void add(KubeObject pod, Optional<Long> usage, Predicate<KubeObject> starting) {
             if (pod.asPod().is(PodPhase.PENDING)) {
                 unready.add(pod);
             } else if (usage.isEmpty()) {
@@ -70,7 +69,7 @@ final class TargetUsage {
             } else if (starting.test(pod)) {
                 unready.add(pod);
             } else {
-                measured.put(pod, usage.getAsLong());
+                measured.put(pod, usage.get());
             }
         }
     }
@@ -88,7 +87,7 @@ final class TargetUsage {
         }
         return Samples.of(
                 pods,
-                pod -> metricsOf(pod).map(resource::usage).orElseGet(OptionalLong::empty),
+                pod -> metricsOf(pod).flatMap(resource::usage),
                 pod ->
                         resource.name().equals("cpu")
                                 && showsStartUp(pod, metricsOf(pod).orElseThrow().tree(), now));
@@ -116,8 +115,7 @@ final class TargetUsage {
     }
 
     private static boolean showsStartUp(KubeObject pod, JsonNode metrics, Instant now) {
-        Instant started =
-                KubernetesTime.parse(pod.status().path("startTime").asText()).orElse(null);
+        Instant started = pod.asPod().startTime().orElse(null);
         Instant changed = pod.asPod().ready().since().orElse(null);
         if (started == null || changed == null) {
             return true;
@@ -125,7 +123,7 @@ final class TargetUsage {
         if (!now.isBefore(started.plus(CPU_INITIALIZATION))) {
             return !pod.asPod().isReady() && changed.isBefore(started.plus(INITIAL_READINESS));
         }
-        Instant sampleEnd = KubernetesTime.parse(metrics.path("timestamp").asText()).orElse(now);
+        Instant sampleEnd = ApiFields.time(metrics.path("timestamp")).orElse(now);
         Duration window = GoDuration.parse(metrics.path("window").asText()).orElse(Duration.ZERO);
         return !pod.asPod().isReady() || sampleEnd.minus(window).isBefore(changed);
     }

@@ -6,15 +6,15 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 
 /// The `target` of a resource metric.
 sealed interface UsageTarget {
     static UsageTarget of(JsonNode target, PodResource resource, List<KubeObject> pods)
             throws MetricUnavailableException {
-        OptionalLong average = PodResource.millis(target.path("averageValue"));
+        Optional<Long> average = MetricAnnotation.millis(target.path("averageValue").asText());
         if (average.isPresent()) {
-            return new AverageValue(average.getAsLong());
+            return new AverageValue(average.get());
         }
         Map<KubeObject, Long> requests = new HashMap<>();
         for (KubeObject pod : pods) {

@@ -30,7 +30,7 @@ record AccountTokenSecrets(Informer secrets, Informer configMaps, ApiClient clie
 
     /// Token Secrets by their namespace.
     private static final ObjectIndex TOKENS =
-            new ObjectIndex(secret -> isToken(secret) ? List.of(secret.namespace()) : List.of());
+            ObjectIndex.where(AccountTokenSecrets::isToken, KubeObject::namespace);
 
     static void register(ControllerContext context) {
         var self =
@@ -42,10 +42,7 @@ record AccountTokenSecrets(Informer secrets, Informer configMaps, ApiClient clie
                                         "system:kube-controller-manager", "", List.of())));
         Controller controller = context.controller("serviceaccount-token", 1, self::sync);
         Consumer<String> enqueueNamespace =
-                namespace ->
-                        self.secrets
-                                .indexed(TOKENS, namespace)
-                                .forEach(secret -> controller.enqueue(secret.key()));
+                namespace -> controller.enqueueAll(self.secrets.indexed(TOKENS, namespace));
         controller.watch(self.secrets, change -> isToken(change.object()));
         context.listen(
                 context.informer(ApiKind.SERVICE_ACCOUNT),
@@ -57,7 +54,7 @@ record AccountTokenSecrets(Informer secrets, Informer configMaps, ApiClient clie
         context.listen(
                 self.configMaps,
                 change -> {
-                    if (change.object().name().equals(RootCa.CONFIG_MAP)) {
+                    if (change.object().name().equals(ClusterInfoPublisher.ROOT_CA)) {
                         enqueueNamespace.accept(change.object().namespace());
                     }
                 });
@@ -98,7 +95,7 @@ record AccountTokenSecrets(Informer secrets, Informer configMaps, ApiClient clie
                     changed.withObject("/metadata/annotations").put(ACCOUNT_UID, account.uid());
                     ObjectNode data = changed.withObjectProperty("data");
                     data.put("namespace", Base64Text.encode(secret.namespace()));
-                    RootCa.in(configMaps, secret.namespace())
+                    ClusterInfoPublisher.rootCa(configMaps, secret.namespace())
                             .ifPresent(ca -> data.put("ca.crt", Base64Text.encode(ca)));
                     if (data.path("token").asText("").isEmpty()) {
                         data.put("token", Base64Text.encode(requestToken(secret, account)));

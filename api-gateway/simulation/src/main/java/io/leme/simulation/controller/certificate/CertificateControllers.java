@@ -1,6 +1,5 @@
 package io.leme.simulation.controller.certificate;
 
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.informer.ControllerContext;
@@ -16,10 +15,9 @@ public final class CertificateControllers {
             ControllerContext context,
             Optional<IdentityFiles> signer,
             Optional<IpNetwork> podSubnet) {
-        ApiClient client = context.clientOf("certificate-controller");
-        CsrApprover.register(context, client);
-        signer.ifPresent(authority -> CsrSigner.register(context, client, authority));
-        CsrCleaner.register(context, client);
+        CsrApprover.register(context);
+        signer.ifPresent(authority -> CsrSigner.register(context, authority));
+        CsrCleaner.register(context);
         BootstrapSigner.register(context);
         BootstrapTokenCleaner.register(context);
         AccountTokenSecrets.register(context);

@@ -17,12 +17,13 @@ import java.util.Set;
 record ClusterInfoPublisher(
         Informer configMaps, Informer services, Informer endpoints, ApiClient client) {
     static final NamespacedName KEY = new NamespacedName("kube-public", "cluster-info");
+    static final String ROOT_CA = "kube-root-ca.crt";
     static final String KUBECONFIG = "kubeconfig";
 
     private static final String MAINTAINED = "simulation.leme.io/follows-gateway";
     private static final NamespacedName GATEWAY = new NamespacedName("default", "kubernetes");
     private static final Set<NamespacedName> INPUTS =
-            Set.of(KEY, GATEWAY, new NamespacedName(KEY.namespace(), RootCa.CONFIG_MAP));
+            Set.of(KEY, GATEWAY, new NamespacedName(KEY.namespace(), ROOT_CA));
     private static final String TEMPLATE =
             """
             apiVersion: v1
@@ -40,7 +41,7 @@ record ClusterInfoPublisher(
                         context.informer(ApiKind.CONFIG_MAP),
                         context.informer(ApiKind.SERVICE),
                         context.informer(ApiKind.ENDPOINTS),
-                        context.client(KubeadmObjects.INSTALLER));
+                        context.administrator(KubeadmObjects.INSTALLER));
         Controller controller = context.controller("cluster-info", 1, _ -> self.sync());
         for (Informer informer : List.of(self.configMaps, self.services, self.endpoints)) {
             context.listen(
@@ -55,7 +56,7 @@ record ClusterInfoPublisher(
 
     private void sync() {
         server().ifPresent(server ->
-                RootCa.in(configMaps, KEY.namespace())
+                rootCa(configMaps, KEY.namespace())
                         .ifPresent(ca ->
                                 publish(
                                         TEMPLATE.replace("SERVER", server)
@@ -88,5 +89,13 @@ record ClusterInfoPublisher(
                     stored.get(),
                     info -> info.withObjectProperty("data").put(KUBECONFIG, kubeconfig));
         }
+    }
+
+    /// The CA that clients of the gateway trust, in PEM; empty until the namespace has its config
+    /// map.
+    static Optional<String> rootCa(Informer configMaps, String namespace) {
+        return configMaps
+                .get(namespace, ROOT_CA)
+                .map(map -> map.tree().path("data").path("ca.crt").textValue());
     }
 }

@@ -1,8 +1,8 @@
 package io.leme.simulation.controller.certificate;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.pki.CertificateRequest;
 import io.leme.machinery.pki.PkiException;
 import io.leme.machinery.view.Condition;
@@ -11,6 +11,7 @@ import java.util.Optional;
 
 /// A CertificateSigningRequest.
 record Csr(KubeObject object) {
+    static final String ACCOUNT = "certificate-controller";
     static final String APPROVED = "Approved";
     static final String DENIED = "Denied";
     static final String FAILED = "Failed";
@@ -29,7 +30,7 @@ record Csr(KubeObject object) {
     }
 
     List<String> usages() {
-        return object.spec().path("usages").valueStream().map(JsonNode::asText).toList();
+        return TextList.of(object.spec().path("usages"));
     }
 
     /// @throws PkiException if it is not valid, which a gateway that stored it may not have checked

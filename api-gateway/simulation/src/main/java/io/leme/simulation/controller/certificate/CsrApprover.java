@@ -20,7 +20,8 @@ record CsrApprover(Informer requests, ApiClient client) {
     private static final ApiKind ACCESS_REVIEW =
             ApiKind.v1("authorization.k8s.io", "SubjectAccessReview", "subjectaccessreviews");
 
-    static void register(ControllerContext context, ApiClient client) {
+    static void register(ControllerContext context) {
+        ApiClient client = context.clientOf(Csr.ACCOUNT);
         var self = new CsrApprover(context.informer(ApiKind.SIGNING_REQUEST), client);
         context.controller("csr-approver", 1, self::sync).watch(self.requests);
     }

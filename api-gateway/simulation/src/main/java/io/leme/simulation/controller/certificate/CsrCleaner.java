@@ -1,15 +1,12 @@
 package io.leme.simulation.controller.certificate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.pki.IssuedCertificates;
-import io.leme.simulation.informer.Controller;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -21,31 +18,22 @@ import java.util.stream.Stream;
 ///
 /// It waits in wall time, because otherwise a request would be gone before a person could approve
 /// it when cluster time runs fast.
-final class CsrCleaner {
+final class CsrCleaner extends ObjectController {
     private static final Duration ANSWERED = Duration.ofHours(1);
     private static final Duration UNANSWERED = Duration.ofDays(1);
 
-    private final ControllerContext context;
-    private final Informer requests;
-    private final ApiClient client;
-    private final Controller controller;
-
-    private CsrCleaner(ControllerContext context, ApiClient client) {
-        this.context = context;
-        this.requests = context.informer(ApiKind.SIGNING_REQUEST);
-        this.client = client;
-        this.controller = context.controller("csr-cleaner", 1, this::sync);
+    private CsrCleaner(ControllerContext context) {
+        super(context, ApiKind.SIGNING_REQUEST, 1, Csr.ACCOUNT);
     }
 
-    static void register(ControllerContext context, ApiClient client) {
-        var self = new CsrCleaner(context, client);
-        self.controller.watch(self.requests);
+    static void register(ControllerContext context) {
+        var self = new CsrCleaner(context);
+        self.controller.watch(self.objects);
     }
 
-    private void sync(NamespacedName key) {
-        requests.get(key)
-                .ifPresent(request ->
-                        expiry(new Csr(request)).ifPresent(expiry -> deleteAt(expiry, request)));
+    @Override
+    protected void sync(KubeObject request) {
+        expiry(new Csr(request)).ifPresent(expiry -> deleteAt(expiry, request));
     }
 
     private void deleteAt(Instant expiry, KubeObject request) {
@@ -75,7 +63,6 @@ final class CsrCleaner {
     }
 
     private static Optional<Instant> updated(Csr csr, String condition) {
-        return KubernetesTime.parse(
-                csr.object().condition(condition).json().path("lastUpdateTime").asText(""));
+        return ApiFields.time(csr.object().condition(condition).json().path("lastUpdateTime"));
     }
 }

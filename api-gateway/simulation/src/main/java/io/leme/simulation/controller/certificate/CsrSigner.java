@@ -24,7 +24,8 @@ record CsrSigner(
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(10);
     private static final Duration MAX_LIFETIME = Duration.ofDays(365);
 
-    static void register(ControllerContext context, ApiClient client, IdentityFiles authority) {
+    static void register(ControllerContext context, IdentityFiles authority) {
+        ApiClient client = context.clientOf(Csr.ACCOUNT);
         Informer requests = context.informer(ApiKind.SIGNING_REQUEST);
         var self = new CsrSigner(requests, client, authority, context.clock().wallTimers());
         context.controller("csr-signer", 1, self::sync).watch(requests);

@@ -5,11 +5,9 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
-import java.util.List;
 import java.util.Optional;
 
 /// Creates the configuration and the rights that `kubeadm init` leaves for joining nodes.
@@ -18,18 +16,11 @@ import java.util.Optional;
 /// interrupted run is repeated, and a right that an administrator has withdrawn does not come back.
 record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork> podSubnet) {
     /// An administrator, because Kubernetes has no role for what kubeadm does.
-    static final User INSTALLER =
-            User.authenticated("system:leme:kubeadm-init", "", List.of(User.MASTERS));
+    static final String INSTALLER = "system:leme:kubeadm-init";
 
     private static final NamespacedName CONFIG =
             new NamespacedName("kube-system", "kubeadm-config");
     private static final String CONFIG_KEY = "ClusterConfiguration";
-    private static final String RBAC = "rbac.authorization.k8s.io";
-    private static final ApiKind ROLE = ApiKind.v1(RBAC, "Role", "roles");
-    private static final ApiKind ROLE_BINDING = ApiKind.v1(RBAC, "RoleBinding", "rolebindings");
-    private static final ApiKind CLUSTER_ROLE = ApiKind.v1(RBAC, "ClusterRole", "clusterroles");
-    private static final ApiKind CLUSTER_ROLE_BINDING =
-            ApiKind.v1(RBAC, "ClusterRoleBinding", "clusterrolebindings");
 
     private static final Subject ANONYMOUS = new Subject("User", "system:anonymous");
     private static final Subject NODES = new Subject("Group", "system:nodes");
@@ -67,7 +58,9 @@ record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork>
     static void register(ControllerContext context, Optional<IpNetwork> podSubnet) {
         var self =
                 new KubeadmObjects(
-                        context.informer(ApiKind.CONFIG_MAP), context.client(INSTALLER), podSubnet);
+                        context.informer(ApiKind.CONFIG_MAP),
+                        context.administrator(INSTALLER),
+                        podSubnet);
         context.controller("kubeadm-init", 1, _ -> self.sync()).enqueue(CONFIG);
     }
 
@@ -82,9 +75,9 @@ record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork>
         allowReading("kubeadm:nodes-kubeadm-config", CONFIG, TOKENS, NODES);
         allowReading("kubeadm:kubelet-config", kubeletConfig, NODES, TOKENS);
 
-        ObjectNode getNodes = CLUSTER_ROLE.newObject("", "kubeadm:get-nodes");
+        ObjectNode getNodes = ApiKind.CLUSTER_ROLE.newObject("", "kubeadm:get-nodes");
         addRuleToGet(getNodes, "nodes");
-        client.createIfAbsent(CLUSTER_ROLE, getNodes);
+        client.createIfAbsent(ApiKind.CLUSTER_ROLE, getNodes);
         bindClusterRole("kubeadm:get-nodes", "kubeadm:get-nodes", TOKENS);
         bindClusterRole("kubeadm:kubelet-bootstrap", "system:node-bootstrapper", TOKENS);
         bindClusterRole("kubeadm:node-autoapprove-bootstrap", APPROVAL + "nodeclient", TOKENS);
@@ -115,16 +108,17 @@ record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork>
     }
 
     private void allowReading(String name, NamespacedName configMap, Subject... subjects) {
-        ObjectNode role = ROLE.newObject(configMap.namespace(), name);
+        ObjectNode role = ApiKind.ROLE.newObject(configMap.namespace(), name);
         addRuleToGet(role, "configmaps").putArray("resourceNames").add(configMap.name());
-        client.createIfAbsent(ROLE, role);
-        ObjectNode binding = ROLE_BINDING.newObject(configMap.namespace(), name);
-        client.createIfAbsent(ROLE_BINDING, bound(binding, ROLE, name, subjects));
+        client.createIfAbsent(ApiKind.ROLE, role);
+        ObjectNode binding = ApiKind.ROLE_BINDING.newObject(configMap.namespace(), name);
+        client.createIfAbsent(ApiKind.ROLE_BINDING, bound(binding, ApiKind.ROLE, name, subjects));
     }
 
     private void bindClusterRole(String name, String role, Subject subject) {
-        ObjectNode binding = CLUSTER_ROLE_BINDING.newObject("", name);
-        client.createIfAbsent(CLUSTER_ROLE_BINDING, bound(binding, CLUSTER_ROLE, role, subject));
+        ObjectNode binding = ApiKind.CLUSTER_ROLE_BINDING.newObject("", name);
+        client.createIfAbsent(
+                ApiKind.CLUSTER_ROLE_BINDING, bound(binding, ApiKind.CLUSTER_ROLE, role, subject));
     }
 
     private void createConfigMap(NamespacedName name, String key, String value) {
@@ -145,13 +139,13 @@ record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork>
     private static ObjectNode bound(
             ObjectNode binding, ApiKind roleKind, String role, Subject... subjects) {
         binding.putObject("roleRef")
-                .put("apiGroup", RBAC)
+                .put("apiGroup", ApiKind.RBAC)
                 .put("kind", roleKind.kind())
                 .put("name", role);
         for (Subject subject : subjects) {
             binding.withArrayProperty("subjects")
                     .addObject()
-                    .put("apiGroup", RBAC)
+                    .put("apiGroup", ApiKind.RBAC)
                     .put("kind", subject.kind())
                     .put("name", subject.name());
         }

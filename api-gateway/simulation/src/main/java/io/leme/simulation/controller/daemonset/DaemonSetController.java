@@ -1,22 +1,24 @@
 package io.leme.simulation.controller.daemonset;
 
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.PodPhase;
+import io.leme.machinery.workqueue.Backoff;
 import io.leme.simulation.controller.owner.Ownership;
 import io.leme.simulation.controller.owner.PodControl;
 import io.leme.simulation.controller.owner.RevisionHistory;
 import io.leme.simulation.controller.owner.Revisions;
 import io.leme.simulation.controller.owner.SlowStart;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps the pods, revisions and status of each DaemonSet as its spec and the nodes require.
-public final class DaemonSetController {
+public final class DaemonSetController extends ObjectController {
     private static final String NAME = "daemonset-controller";
     private static final int WORKERS = 2;
 
@@ -32,27 +34,18 @@ public final class DaemonSetController {
     /// is written in between.
     private static final int MAX_WRITES = 250;
 
-    private final ControllerContext context;
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final Informer sets;
     private final Informer nodes;
     private final Ownership ownership;
     private final RevisionHistory history;
     private final PodControl podControl;
-    private final Controller controller;
     private final Map<NamespacedName, FailedPodBackoff> backoffs = new ConcurrentHashMap<>();
 
     private DaemonSetController(ControllerContext context) {
-        this.context = context;
-        this.client = context.clientOf("daemon-set-controller");
-        this.events = context.events(client, NAME);
-        this.sets = context.informer(ApiKind.DAEMON_SET);
+        super(context, ApiKind.DAEMON_SET, WORKERS, "daemon-set-controller", NAME);
         this.nodes = context.informer(ApiKind.NODE);
         this.ownership = new Ownership(client, context.informer(ApiKind.POD));
         this.history = new RevisionHistory(context, client, DaemonTemplate.HASH_LABEL);
         this.podControl = new PodControl(client, events);
-        this.controller = context.controller(NAME, WORKERS, this::sync);
     }
 
     public static void register(ControllerContext context) {
@@ -60,32 +53,28 @@ public final class DaemonSetController {
     }
 
     private void watch() {
-        controller.watch(sets);
+        controller.watch(objects);
         context.onReset(backoffs::clear);
-        ownership.watch(context, controller, sets);
-        history.watch(context, controller, sets);
-        context.listen(
-                nodes,
-                change -> {
-                    if (mayChangeFit(change)) {
-                        sets.all().forEach(set -> controller.enqueue(set.key()));
-                    }
-                });
+        ownership.watch(context, controller, objects);
+        history.watch(context, controller, objects);
+        controller.watchRelated(nodes, change -> mayChangeFit(change) ? objects.all() : List.of());
     }
 
     private static boolean mayChangeFit(Change change) {
-        return !(change instanceof Change.Updated(KubeObject before, KubeObject after))
-                || !before.labels().equals(after.labels())
-                || !before.asNode().taints().equals(after.asNode().taints());
+        return change.affects(KubeObject::labels) || change.affects(node -> node.asNode().taints());
     }
 
-    private void sync(NamespacedName key) {
-        sets.get(key)
-                .filter(set -> !set.isTerminating())
-                .ifPresentOrElse(this::sync, () -> backoffs.remove(key));
+    @Override
+    protected void forget(NamespacedName key) {
+        backoffs.remove(key);
     }
 
-    private void sync(KubeObject set) {
+    @Override
+    protected void sync(KubeObject set) {
+        if (set.isTerminating()) {
+            forget(set.key());
+            return;
+        }
         Revisions revisions = history.record(set);
         List<KubeObject> pods = ownership.claim(set);
         var template = new DaemonTemplate(set, revisions);
@@ -108,8 +97,8 @@ public final class DaemonSetController {
                 backoffs.computeIfAbsent(state.set().key(), _ -> new FailedPodBackoff());
         backoff.expire(state.set(), state.now());
         DaemonSteps steps =
-                DaemonPlacement.of(state, (node, pod) -> mayDelete(state, backoff, node, pod));
-        return steps.isEmpty() ? DaemonRollout.of(state) : steps;
+                DaemonSteps.placement(state, (node, pod) -> mayDelete(state, backoff, node, pod));
+        return steps.isEmpty() ? DaemonSteps.rollout(state) : steps;
     }
 
     /// Whether a failed or succeeded pod may be deleted now. If so, this records the event; if not,
@@ -157,5 +146,41 @@ public final class DaemonSetController {
         List<KubeObject> unused = new ArrayList<>(revisions.older());
         unused.removeIf(revision -> used.contains(DaemonTemplate.hashOfRevision(revision)));
         history.deleteOldest(unused, limit - (revisions.older().size() - unused.size()));
+    }
+
+    /// Spaces the deletions of one set's failed pods on each node, so that a kubelet that rejects
+    /// the pod does not cause a hot loop. It starts anew with each generation of the set.
+    ///
+    /// Threads: the one that syncs the set.
+    static final class FailedPodBackoff {
+        private static final Backoff PAUSES =
+                new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(15));
+
+        private final Map<String, Deletion> lastByNode = new HashMap<>();
+        private String generation = "";
+
+        private record Deletion(Instant time, int number) {}
+
+        /// Forgets the failures of other generations, and those that are long past.
+        void expire(KubeObject set, Instant now) {
+            String present = set.uid() + "/" + set.generation();
+            if (!present.equals(generation)) {
+                generation = present;
+                lastByNode.clear();
+            }
+            Instant oldest = now.minus(PAUSES.longest().multipliedBy(2));
+            lastByNode.values().removeIf(deletion -> deletion.time().isBefore(oldest));
+        }
+
+        /// When the next failed pod on a node may be deleted.
+        Instant notBefore(String node) {
+            Deletion last = lastByNode.get(node);
+            return last == null ? Instant.MIN : last.time().plus(PAUSES.after(last.number()));
+        }
+
+        void recordDeletion(String node, Instant now) {
+            Deletion last = lastByNode.get(node);
+            lastByNode.put(node, new Deletion(now, last == null ? 1 : last.number() + 1));
+        }
     }
 }

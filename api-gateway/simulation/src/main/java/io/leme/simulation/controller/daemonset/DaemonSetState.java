@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.UpdateStrategy;
 import io.leme.simulation.controller.owner.CountOrPercent;
+import io.leme.simulation.informer.Statuses;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,19 +100,11 @@ record DaemonSetState(
                 .put("numberReady", pods.stream().filter(each -> each.asPod().isReady()).count())
                 .put("observedGeneration", set.generation());
         long updated = pods.stream().filter(template::isUpdated).count();
-        putUnlessZero(status, "updatedNumberScheduled", updated);
-        putUnlessZero(status, "numberAvailable", available);
-        putUnlessZero(status, "numberUnavailable", wanted.size() - available);
-        putUnlessZero(status, "collisionCount", collisionCount);
-        if (set.status().has("conditions")) {
-            status.set("conditions", set.status().get("conditions"));
-        }
+        Statuses.putCount(status, "updatedNumberScheduled", updated);
+        Statuses.putCount(status, "numberAvailable", available);
+        Statuses.putCount(status, "numberUnavailable", wanted.size() - available);
+        Statuses.putCount(status, "collisionCount", collisionCount);
+        Statuses.keepConditions(status, set);
         return status;
-    }
-
-    private static void putUnlessZero(ObjectNode status, String field, long count) {
-        if (count != 0) {
-            status.put(field, count);
-        }
     }
 }

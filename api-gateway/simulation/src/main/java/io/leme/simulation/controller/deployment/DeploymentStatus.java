@@ -6,6 +6,8 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
+import io.leme.simulation.informer.ApiFields;
+import io.leme.simulation.informer.Statuses;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -69,13 +71,16 @@ final class DeploymentStatus {
     void count(DeploymentRevisions revisions) {
         int available = revisions.sum(each -> each.count("availableReplicas"));
         status.put("observedGeneration", deployment.generation());
-        putCount("replicas", revisions.sum(each -> each.count("replicas")));
-        putCount(
+        Statuses.putCount(status, "replicas", revisions.sum(each -> each.count("replicas")));
+        Statuses.putCount(
+                status,
                 "updatedReplicas",
                 revisions.current().map(each -> each.count("replicas")).orElse(0));
-        putCount("readyReplicas", revisions.sum(each -> each.count("readyReplicas")));
-        putCount("availableReplicas", available);
-        putCount("unavailableReplicas", revisions.sum(DeploymentRevision::size) - available);
+        Statuses.putCount(
+                status, "readyReplicas", revisions.sum(each -> each.count("readyReplicas")));
+        Statuses.putCount(status, "availableReplicas", available);
+        Statuses.putCount(
+                status, "unavailableReplicas", revisions.sum(DeploymentRevision::size) - available);
         status.put("terminatingReplicas", revisions.sum(each -> each.count("terminatingReplicas")));
         boolean enough = available >= spec.minAvailable();
         set(
@@ -112,7 +117,7 @@ final class DeploymentStatus {
         if (Set.of(COMPLETE, TIMED_OUT, PAUSED).contains(progress().reason())) {
             return Optional.empty();
         }
-        return KubernetesTime.parse(progress().json().path("lastUpdateTime").asText(""))
+        return ApiFields.time(progress().json().path("lastUpdateTime"))
                 .flatMap(updated -> spec.progressDeadline().map(updated::plus));
     }
 
@@ -194,13 +199,5 @@ final class DeploymentStatus {
 
     private int number(String field) {
         return status.path(field).asInt();
-    }
-
-    private void putCount(String field, int count) {
-        if (count > 0) {
-            status.put(field, count);
-        } else {
-            status.remove(field);
-        }
     }
 }

@@ -13,6 +13,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.controller.owner.PodControl;
 import io.leme.simulation.informer.EventRecorder;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -107,12 +108,14 @@ final class DeploymentSync {
         }
     }
 
+    /// A step of a rolling update: the ReplicaSets together ask for at most `maxReplicas` pods, and
+    /// available pods are given up only while `minAvailable` remain.
     private void roll() {
         if (revisions.current().isEmpty()) {
-            createCurrent(RollingSteps.currentSize(spec, revisions));
+            createCurrent(currentSize());
         }
         if (revisions.current().isPresent()) {
-            RollingSteps.next(spec, revisions).forEach(this::resize);
+            nextSizes().forEach(this::resize);
         }
     }
 
@@ -201,5 +204,41 @@ final class DeploymentSync {
             client.send(
                     new ApiRequest.Update(ApiKind.DEPLOYMENT, deployment.key(), "status", changed));
         }
+    }
+
+    /// The size that the current revision may have now, whether it exists or not.
+    private int currentSize() {
+        int size = revisions.current().map(DeploymentRevision::size).orElse(0);
+        int room = Math.max(0, spec.maxReplicas() - revisions.sum(DeploymentRevision::size));
+        return Math.min(spec.replicas(), size + room);
+    }
+
+    /// Resizes the current revision if it can be, and otherwise shrinks the old ones.
+    private List<RevisionSize> nextSizes() {
+        DeploymentRevision current = revisions.current().orElseThrow();
+        int size = currentSize();
+        return size != current.size()
+                ? List.of(new RevisionSize(current, size))
+                : shrinkOld(current);
+    }
+
+    /// Gives up unavailable pods first, because they cost no availability. Some of them are kept
+    /// while new pods are unavailable too, because the new template may be the worse one.
+    private List<RevisionSize> shrinkOld(DeploymentRevision current) {
+        int oldPods = revisions.sum(DeploymentRevision::size) - current.size();
+        int spareUnavailable = Math.max(0, oldPods + current.available() - spec.minAvailable());
+        int spareAvailable =
+                Math.max(0, revisions.sum(DeploymentRevision::available) - spec.minAvailable());
+        List<RevisionSize> sizes = new ArrayList<>();
+        for (DeploymentRevision old : revisions.old()) {
+            int unavailable = Math.min(spareUnavailable, old.size() - old.available());
+            int available = Math.min(spareAvailable, old.available());
+            spareUnavailable -= unavailable;
+            spareAvailable -= available;
+            if (unavailable + available > 0) {
+                sizes.add(new RevisionSize(old, old.size() - unavailable - available));
+            }
+        }
+        return sizes;
     }
 }

@@ -7,6 +7,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.codec.JsonEquality;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.simulation.controller.owner.RevisionData;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32;
 
@@ -14,9 +15,6 @@ import java.util.zip.CRC32;
 final class RevisionTemplates {
     private static final String HASH_LABEL = "pod-template-hash";
     private static final int MAX_NAME_LENGTH = 253;
-
-    /// The characters that stand for the decimal digits in the hashes of Kubernetes.
-    private static final String HASH_DIGITS = "456789bcdf";
 
     private RevisionTemplates() {}
 
@@ -50,11 +48,7 @@ final class RevisionTemplates {
                         + deployment.status().path("collisionCount").asInt();
         var checksum = new CRC32();
         checksum.update(input.getBytes(StandardCharsets.UTF_8));
-        var hash = new StringBuilder();
-        Long.toString(checksum.getValue())
-                .chars()
-                .forEach(digit -> hash.append(HASH_DIGITS.charAt(digit - '0')));
-        return hash.toString();
+        return RevisionData.encode((int) checksum.getValue());
     }
 
     private static ObjectNode metadataWithoutHash(JsonNode template) {

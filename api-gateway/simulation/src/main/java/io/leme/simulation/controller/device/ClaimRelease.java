@@ -67,9 +67,7 @@ final class ClaimRelease {
 
     /// The claims of a pod that is gone are left to the garbage collector.
     private boolean hasOwnerEnded(KubeObject claim) {
-        return claim.controller()
-                .filter(owner -> owner.is(ApiKind.POD))
-                .flatMap(owner -> pods.get(claim.namespace(), owner.name()))
+        return pods.ownerOf(claim)
                 .filter(pod -> claim.isControlledBy(pod) && hasEnded(pod))
                 .isPresent();
     }

@@ -6,21 +6,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.placement.DeviceClaims;
 import io.leme.machinery.placement.DeviceId;
 import io.leme.machinery.placement.DeviceTaint;
 import io.leme.machinery.view.Condition;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
+import io.leme.simulation.informer.Statuses;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Deletes the pods of a claim when one of its devices has a taint with the effect `NoExecute` that
@@ -52,28 +52,23 @@ final class DeviceTaintEviction {
         this.events = context.events(client, NAME);
         this.pods = context.informer(ApiKind.POD);
         Informer claims = context.informer(DeviceClaims.CLAIM);
-        Consumer<KubeObject> enqueue = claim -> controller.enqueue(claim.key());
         this.slices =
                 context.follow(
                         DeviceClaims.SLICE,
                         change ->
-                                claims.indexed(CLAIMS_BY_POOL, DeviceId.poolOf(change.object()))
-                                        .forEach(enqueue));
+                                controller.enqueueAll(
+                                        claims.indexed(
+                                                CLAIMS_BY_POOL, DeviceId.poolOf(change.object()))));
         this.rules =
-                client.discover(
-                                DeviceClaims.TAINT_RULE.apiVersion(),
-                                DeviceClaims.TAINT_RULE.kind())
-                        .map(kind -> context.follow(kind, _ -> claims.all().forEach(enqueue)));
+                client.discover(DeviceClaims.TAINT_RULE)
+                        .map(kind ->
+                                context.follow(kind, _ -> controller.enqueueAll(claims.all())));
     }
 
     void sync(KubeObject claim) {
         Optional<Instant> due =
                 results(claim).flatMap(this::evictionTimes).min(Comparator.naturalOrder());
-        if (due.isEmpty()) {
-            return;
-        }
-        if (due.get().isAfter(context.now())) {
-            controller.enqueueAt(claim.key(), due.get());
+        if (due.isEmpty() || !controller.dueOrRequeue(claim.key(), due.get())) {
             return;
         }
         for (JsonNode consumer : DeviceClaims.consumers(claim)) {
@@ -114,21 +109,18 @@ final class DeviceTaintEviction {
                         .mapToLong(each -> each.path("tolerationSeconds").asLong())
                         .min()
                         .orElse(0);
-        Instant added =
-                KubernetesTime.parse(taint.json().path("timeAdded").asText())
-                        .orElseGet(context::now);
+        Instant added = ApiFields.time(taint.json().path("timeAdded")).orElseGet(context::now);
         return Optional.of(added.plusSeconds(Math.clamp(seconds, 0, MAX_SECONDS)));
     }
 
     private void evict(KubeObject pod) {
         ObjectNode condition =
                 Condition.of(
-                        "DisruptionTarget",
+                        Statuses.DISRUPTION_TARGET,
                         true,
                         "DeletionByDeviceTaintManager",
                         "Device Taint manager: deleting due to NoExecute taint");
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        Condition.set(patch.putObject("status"), condition, context.now());
+        ObjectNode patch = Statuses.patch(condition, context.now());
         if (client.patchIfPresent(pod, "status", patch).isPresent() && client.delete(pod)) {
             events.normal(pod, "DeviceTaintManagerEviction", "Marking for deletion");
         }

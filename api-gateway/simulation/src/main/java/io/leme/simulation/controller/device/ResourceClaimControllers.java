@@ -34,10 +34,7 @@ public final class ResourceClaimControllers {
     }
 
     public static void register(ControllerContext context) {
-        ApiKind claim = DeviceClaims.CLAIM;
-        if (context.clientOf(PodClaimSync.ACCOUNT)
-                .discover(claim.apiVersion(), claim.kind())
-                .isPresent()) {
+        if (context.clientOf(PodClaimSync.ACCOUNT).discover(DeviceClaims.CLAIM).isPresent()) {
             var controllers = new ResourceClaimControllers(context);
             context.listen(context.informer(ApiKind.POD), controllers::podChanged);
             context.listen(controllers.claims, controllers::claimChanged);
@@ -56,9 +53,8 @@ public final class ResourceClaimControllers {
     private void claimChanged(Change change) {
         NamespacedName key = change.object().key();
         ofClaims.enqueue(key);
-        context.informer(ApiKind.POD)
-                .indexed(PodClaimSync.PODS_BY_CLAIM, key.path())
-                .forEach(pod -> ofPods.enqueue(pod.key()));
+        ofPods.enqueueAll(
+                context.informer(ApiKind.POD).indexed(PodClaimSync.PODS_BY_CLAIM, key.path()));
     }
 
     private void syncClaim(NamespacedName key) {

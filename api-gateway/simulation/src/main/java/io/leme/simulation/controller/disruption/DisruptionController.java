@@ -8,20 +8,24 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.simulation.controller.owner.SyncPacing;
+import io.leme.simulation.controller.disruption.BudgetStatus.DisruptedPods;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /// Syncs a PodDisruptionBudget when it, one of its pods or the size of a workload changes.
 public final class DisruptionController {
-    private static final String NAME = "disruption-controller";
+    static final String NAME = "disruption-controller";
     private static final int WORKERS = 2;
 
     private final ControllerContext context;
@@ -31,7 +35,6 @@ public final class DisruptionController {
     private final Informer pods;
     private final ExpectedScale scale;
     private final Controller controller;
-    private final SyncPacing pacing;
     private final DeletionGrace grace;
     private final CompletedEvictions completed = new CompletedEvictions();
 
@@ -41,15 +44,14 @@ public final class DisruptionController {
         this.events = context.events(client, "controllermanager");
         this.budgets = context.informer(ApiKind.DISRUPTION_BUDGET);
         this.pods = context.informer(ApiKind.POD);
-        this.scale = new ExpectedScale(context, client);
+        this.scale = new ExpectedScale(context.scalableWorkloads(), client);
         this.controller = context.controller(NAME, WORKERS, this::sync);
-        this.pacing = new SyncPacing(context, controller);
         this.grace = new DeletionGrace(context, controller);
     }
 
     public static void register(ControllerContext context) {
         new DisruptionController(context).listen();
-        StaleDisruptionTargets.register(context, context.clientOf(NAME));
+        StaleDisruptionTargets.register(context);
     }
 
     private void listen() {
@@ -93,14 +95,12 @@ public final class DisruptionController {
     }
 
     private void schedule(KubeObject budget) {
-        pacing.enqueue(budget.key(), budget.status().path("expectedPods").asInt());
+        controller.enqueuePaced(budget.key(), budget.status().path("expectedPods").asInt());
     }
 
     /// Empty for a budget without a selector, which has no pods. An empty selector matches all.
     private static Optional<LabelSelector> selectorOf(KubeObject budget) {
-        return Optional.of(budget.spec().path("selector"))
-                .filter(JsonNode::isObject)
-                .map(LabelSelector::ofObject);
+        return ApiFields.selector(budget.spec().path("selector"));
     }
 
     private void sync(NamespacedName key) {
@@ -180,6 +180,39 @@ public final class DisruptionController {
                     pod,
                     "NotDeleted",
                     "Pod was expected by PDB " + budget.key() + " to be deleted but it wasn't");
+        }
+    }
+
+    /// The entries of `disruptedPods` whose pod is gone, until the status of their budget is
+    /// written.
+    ///
+    /// The pod of a StatefulSet can return under its name before the budget is synced, and within
+    /// the second of its eviction. The objects alone then do not tell it from the evicted pod.
+    ///
+    /// Threads: any.
+    static final class CompletedEvictions {
+        private final Map<NamespacedName, Set<String>> podsByBudget = new HashMap<>();
+
+        synchronized void noteDeletion(KubeObject budget, KubeObject pod) {
+            if (budget.status().path("disruptedPods").has(pod.name())) {
+                podsByBudget.computeIfAbsent(budget.key(), _ -> new HashSet<>()).add(pod.name());
+            }
+        }
+
+        /// The names of the pods.
+        synchronized Set<String> of(NamespacedName budget) {
+            return Set.copyOf(podsByBudget.getOrDefault(budget, Set.of()));
+        }
+
+        synchronized void forgetAll() {
+            podsByBudget.clear();
+        }
+
+        synchronized void forget(NamespacedName budget, Set<String> pods) {
+            Set<String> noted = podsByBudget.get(budget);
+            if (noted != null && noted.removeAll(pods) && noted.isEmpty()) {
+                podsByBudget.remove(budget);
+            }
         }
     }
 }

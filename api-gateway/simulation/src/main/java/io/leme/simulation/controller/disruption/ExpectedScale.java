@@ -10,7 +10,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,29 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Finds how many pods the workloads of some pods ask for together. Built-in workloads are read
 /// from informers, all others through their scale subresource.
-final class ExpectedScale {
-    private final ApiClient client;
-    private final List<Informer> workloads;
-
-    ExpectedScale(ControllerContext context, ApiClient client) {
-        this.client = client;
-        this.workloads =
-                Stream.of(
-                                ApiKind.DEPLOYMENT,
-                                ApiKind.REPLICA_SET,
-                                ApiKind.STATEFUL_SET,
-                                ApiKind.REPLICATION_CONTROLLER)
-                        .map(context::informer)
-                        .toList();
-    }
-
-    List<Informer> workloads() {
-        return workloads;
-    }
+record ExpectedScale(List<Informer> workloads, ApiClient client) {
 
     /// Pods without a controller add nothing.
     ///
@@ -72,15 +52,7 @@ final class ExpectedScale {
     }
 
     private Optional<KubeObject> cachedControllerOf(KubeObject object) {
-        OwnerReference owner = object.controller().orElse(null);
-        if (owner == null) {
-            return Optional.empty();
-        }
-        return workloads.stream()
-                .filter(informer -> owner.is(informer.kind()))
-                .flatMap(informer -> informer.get(object.namespace(), owner.name()).stream())
-                .filter(object::isControlledBy)
-                .findAny();
+        return Informer.ownerAmong(workloads, object).filter(object::isControlledBy);
     }
 
     /// A Scale has the uid and the field `spec.replicas` of its workload.

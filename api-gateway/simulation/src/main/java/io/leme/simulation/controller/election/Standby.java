@@ -2,8 +2,8 @@ package io.leme.simulation.controller.election;
 
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
@@ -23,8 +23,6 @@ import org.slf4j.LoggerFactory;
 /// seen. A lease that exists at the start expires at the latest when its own times say so.
 public final class Standby {
     private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
-
-    private final ControllerContext.Shared shared;
     private final NamespacedName leaseName;
     private final Consumer<ControllerContext> component;
     private final Informer leases;
@@ -35,13 +33,9 @@ public final class Standby {
     private long seenVersion;
     private Instant renewed = Instant.MIN;
 
-    private Standby(
-            ControllerContext context,
-            ControllerContext.Shared shared,
-            String name,
-            Consumer<ControllerContext> component) {
+    private Standby(ControllerContext context, String name, Consumer<ControllerContext> component) {
+
         this.context = context;
-        this.shared = shared;
         this.leaseName = new NamespacedName("kube-system", name);
         this.component = component;
         this.leases = context.informer(ApiKind.LEASE);
@@ -52,11 +46,9 @@ public final class Standby {
     /// @param name of the component and of its lease in `kube-system`
     /// @param component builds the component each time that it takes over
     public static void register(
-            ControllerContext context,
-            ControllerContext.Shared shared,
-            String name,
-            Consumer<ControllerContext> component) {
-        var standby = new Standby(context, shared, name, component);
+            ControllerContext context, String name, Consumer<ControllerContext> component) {
+
+        var standby = new Standby(context, name, component);
         standby.controller.watch(
                 standby.leases, change -> change.object().key().equals(standby.leaseName));
         context.onStop(standby::stop);
@@ -84,11 +76,11 @@ public final class Standby {
     }
 
     private Duration timeLeft(KubeObject lease) {
-        Instant now = shared.clock().wallTimers().instant();
+        Instant now = context.wallTime();
         if (lease.resourceVersion() != seenVersion) {
             seenVersion = lease.resourceVersion();
             renewed =
-                    KubernetesTime.parse(lease.spec().path("renewTime").asText(""))
+                    ApiFields.time(lease.spec().path("renewTime"))
                             .filter(written -> first && written.isBefore(now))
                             .orElse(now);
         }
@@ -103,7 +95,7 @@ public final class Standby {
     }
 
     private void start() {
-        var started = new ControllerContext(shared, leaseName.name());
+        ControllerContext started = context.newComponent(leaseName.name());
         running.set(started);
         try {
             component.accept(started);

@@ -9,6 +9,6 @@ public final class EndpointControllers {
     public static void register(ControllerContext context) {
         new EndpointSliceController(context).watch(context);
         new EndpointsController(context).watch(context);
-        new EndpointMirroringController(context).watch(context);
+        new EndpointMirroringController(context).watch();
     }
 }

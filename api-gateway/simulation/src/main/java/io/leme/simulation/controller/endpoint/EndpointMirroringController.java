@@ -3,15 +3,13 @@ package io.leme.simulation.controller.endpoint;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.format.IpAddress;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,43 +17,39 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Copies the Endpoints of each service without a selector into EndpointSlices.
-final class EndpointMirroringController {
+final class EndpointMirroringController extends ObjectController {
+    private static final String ACCOUNT = "endpointslicemirroring-controller";
     private static final int MAX_ADDRESSES_PER_SUBSET = 1000;
     private static final List<String> UNMIRRORED_ANNOTATIONS =
             List.of(SliceWriter.TRIGGER_TIME, "kubectl.kubernetes.io/last-applied-configuration");
 
-    private final Informer services;
     private final Informer endpoints;
-    private final EventRecorder events;
     private final SliceWriter writer;
-    private final Controller controller;
 
     EndpointMirroringController(ControllerContext context) {
-        ApiClient client = context.clientOf("endpointslicemirroring-controller");
-        this.services = context.informer(ApiKind.SERVICE);
+        super(context, ApiKind.SERVICE, 1, ACCOUNT, "endpoint-slice-mirroring-controller");
         this.endpoints = context.informer(ApiKind.ENDPOINTS);
-        this.events = context.events(client, "endpoint-slice-mirroring-controller");
         this.writer =
-                new SliceWriter(
-                        context,
-                        client,
-                        "endpointslicemirroring-controller.k8s.io",
-                        MAX_ADDRESSES_PER_SUBSET);
-        this.controller = context.controller("endpointslice-mirroring", 1, this::sync);
+                new SliceWriter(context, client, ACCOUNT + ".k8s.io", MAX_ADDRESSES_PER_SUBSET);
     }
 
-    void watch(ControllerContext context) {
-        controller.watch(services);
+    void watch() {
+        controller.watch(objects);
         controller.watch(endpoints);
         writer.listen(context, controller::enqueue);
     }
 
-    private void sync(NamespacedName key) {
-        services.get(key)
-                .filter(service -> service.asService().selector().isEmpty())
-                .flatMap(_ -> endpoints.get(key))
-                .filter(EndpointMirroringController::isMirrored)
-                .ifPresentOrElse(this::mirror, () -> writer.deleteAll(key));
+    @Override
+    protected void sync(KubeObject service) {
+        endpoints
+                .get(service.key())
+                .filter(source -> service.asService().selector().isEmpty() && isMirrored(source))
+                .ifPresentOrElse(this::mirror, () -> forget(service.key()));
+    }
+
+    @Override
+    protected void forget(NamespacedName key) {
+        writer.deleteAll(key);
     }
 
     private static boolean isMirrored(KubeObject source) {

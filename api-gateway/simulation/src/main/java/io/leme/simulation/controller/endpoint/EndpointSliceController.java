@@ -8,7 +8,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /// Lists the backends of each service with a selector in EndpointSlices. The service owns them, so
@@ -53,8 +51,7 @@ final class EndpointSliceController {
         context.listen(
                 nodes,
                 change -> {
-                    if (!(change instanceof Change.Updated(KubeObject before, KubeObject after))
-                            || !Objects.equals(before.label(ZONE), after.label(ZONE))) {
+                    if (change.affects(node -> node.label(ZONE))) {
                         pods.indexed(ObjectIndex.NODE_NAME, change.object().name())
                                 .forEach(queue::enqueueServicesOf);
                     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.view.ServiceType;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +44,7 @@ record SelectingService(KubeObject object) {
 
     /// The primary one first.
     List<String> families() {
-        List<String> all =
-                object.spec().path("ipFamilies").valueStream().map(JsonNode::asText).toList();
+        List<String> all = TextList.of(object.spec().path("ipFamilies"));
         return all.isEmpty() ? List.of("IPv4") : all;
     }
 

@@ -3,7 +3,6 @@ package io.leme.simulation.controller.endpoint;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.simulation.controller.owner.SyncPacing;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
@@ -25,7 +24,6 @@ final class ServiceQueue {
     private final Informer services;
     private final Informer pods;
     private final Controller controller;
-    private final SyncPacing pacing;
 
     /// The number of backends of each service at its last sync.
     private final Map<NamespacedName, Integer> sizes = new ConcurrentHashMap<>();
@@ -34,7 +32,6 @@ final class ServiceQueue {
         this.services = context.informer(ApiKind.SERVICE);
         this.pods = context.informer(ApiKind.POD);
         this.controller = context.controller(name, WORKERS, sync);
-        this.pacing = new SyncPacing(context, controller);
     }
 
     void watch(ControllerContext context) {
@@ -70,7 +67,7 @@ final class ServiceQueue {
     }
 
     void enqueue(NamespacedName service) {
-        pacing.enqueue(service, COST_PER_BACKEND * sizes.getOrDefault(service, 0));
+        controller.enqueuePaced(service, COST_PER_BACKEND * sizes.getOrDefault(service, 0));
     }
 
     /// Reads the backends for a sync, sorted by name.

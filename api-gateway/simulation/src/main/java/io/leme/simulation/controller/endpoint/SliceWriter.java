@@ -12,7 +12,6 @@ import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Keeps the EndpointSlices that carry the name of one controller in their label `managed-by`.
@@ -22,11 +21,7 @@ final class SliceWriter {
     /// stale.
     static final String TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time";
 
-    private static final String SERVICE_NAME = "kubernetes.io/service-name";
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
-
-    private static final ObjectIndex BY_SERVICE =
-            new ObjectIndex(slice -> serviceOf(slice).map(NamespacedName::path).stream().toList());
 
     private final ApiClient client;
     private final Informer slices;
@@ -47,13 +42,8 @@ final class SliceWriter {
                 change ->
                         change.states().stream()
                                 .filter(this::isManaged)
-                                .forEach(slice -> serviceOf(slice).ifPresent(listener)));
-    }
-
-    private static Optional<NamespacedName> serviceOf(KubeObject slice) {
-        return Optional.ofNullable(slice.label(SERVICE_NAME))
-                .filter(name -> !name.isEmpty())
-                .map(name -> new NamespacedName(slice.namespace(), name));
+                                .forEach(
+                                        slice -> ObjectIndex.serviceOf(slice).ifPresent(listener)));
     }
 
     private boolean isManaged(KubeObject slice) {
@@ -61,7 +51,7 @@ final class SliceWriter {
     }
 
     private List<KubeObject> slicesOf(NamespacedName service) {
-        return slices.indexed(BY_SERVICE, service.path()).stream()
+        return slices.indexed(ObjectIndex.SERVICE, service.path()).stream()
                 .filter(slice -> isManaged(slice) && !slice.isTerminating())
                 .toList();
     }
@@ -78,7 +68,7 @@ final class SliceWriter {
             ObjectNode labels,
             Consumer<ObjectNode> annotate,
             List<SliceContent> wanted) {
-        labels.put(SERVICE_NAME, owner.name()).put(MANAGED_BY, manager);
+        labels.put(ObjectIndex.SERVICE_LABEL, owner.name()).put(MANAGED_BY, manager);
         Consumer<ObjectNode> describe =
                 slice -> {
                     ObjectNode metadata = ObjectMeta.of(slice).writable().set("labels", labels);

@@ -2,9 +2,9 @@ package io.leme.simulation.controller.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.codec.cron.CronExpression;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
@@ -12,27 +12,26 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.ApiEnum;
 import io.leme.simulation.controller.owner.PodControl;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The controller of CronJobs.
-public final class CronJobController {
+public final class CronJobController extends ObjectController {
     private static final int WORKERS = 4;
 
-    private final ControllerContext context;
-    private final Informer cronJobs;
     private final Informer jobs;
-    private final ApiClient client;
-    private final EventRecorder events;
     private final ScheduleChanges scheduleChanges = new ScheduleChanges();
     private final NewJobs newJobs;
-    private final Controller controller;
 
     private enum ConcurrencyPolicy implements ApiEnum {
         ALLOW,
@@ -41,37 +40,31 @@ public final class CronJobController {
     }
 
     private CronJobController(ControllerContext context) {
-        this.context = context;
-        this.cronJobs = context.informer(ApiKind.CRON_JOB);
+        super(context, ApiKind.CRON_JOB, WORKERS, "cronjob-controller");
         this.jobs = context.informer(ApiKind.JOB);
-        this.client = context.clientOf("cronjob-controller");
-        this.events = context.events(client, "cronjob-controller");
         this.newJobs = new NewJobs(context);
-        this.controller = context.controller("cronjob", WORKERS, this::sync);
     }
 
     public static void register(ControllerContext context) {
         var self = new CronJobController(context);
-        self.controller.watch(self.cronJobs);
-        context.onRestored(self.cronJobs, self.scheduleChanges::forget);
+        self.controller.watch(self.objects);
+        context.onRestored(self.objects, self.scheduleChanges::forget);
         context.listen(self.jobs, self::jobChanged);
     }
 
     private void jobChanged(Change change) {
-        if (change instanceof Change.Updated(KubeObject before, KubeObject after)
-                && Jobs.isFinished(before) == Jobs.isFinished(after)
-                && before.controller().equals(after.controller())) {
-            return;
+        if (change.affects(Jobs::isFinished) || change.affects(KubeObject::controller)) {
+            controller.enqueueOwners(change, ApiKind.CRON_JOB);
         }
-        controller.enqueueOwners(change, ApiKind.CRON_JOB);
     }
 
-    private void sync(NamespacedName key) {
-        KubeObject cronJob = cronJobs.get(key).orElse(null);
-        if (cronJob == null) {
-            scheduleChanges.forget(key);
-            return;
-        }
+    @Override
+    protected void forget(NamespacedName key) {
+        scheduleChanges.forget(key);
+    }
+
+    @Override
+    protected void sync(KubeObject cronJob) {
         List<KubeObject> owned = jobs.controlledBy(cronJob);
         var status = new CronJobStatus(client, events, cronJob);
         status.observe(owned);
@@ -109,7 +102,7 @@ public final class CronJobController {
                     "too many missed start times. Set or decrease .spec.startingDeadlineSeconds"
                             + " or check clock skew");
         }
-        ObjectNode job = ScheduledJobs.newJob(cronJob, latest.get().atZone(times.zone()));
+        ObjectNode job = Jobs.newScheduled(cronJob, latest.get().atZone(times.zone()));
         if (jobs.get(NamespacedName.of(ObjectMeta.of(job))).isEmpty()
                 && makeRoom(cronJob, status)) {
             status.started(create(cronJob, job), latest.get());
@@ -167,7 +160,7 @@ public final class CronJobController {
             KubeObject cronJob, List<KubeObject> owned, String condition, String limit) {
         owned.stream()
                 .filter(job -> job.condition(condition).isTrue() && !job.isTerminating())
-                .sorted(ScheduledJobs.BY_START.reversed())
+                .sorted(Jobs.BY_START.reversed())
                 .skip(cronJob.spec().path(limit).asInt(Integer.MAX_VALUE))
                 .forEach(job ->
                         newJobs.remaining(job)
@@ -186,6 +179,91 @@ public final class CronJobController {
         } catch (ApiException refused) {
             events.warning(cronJob, "FailedDelete", "Deleted job: " + refused.getMessage());
             throw refused;
+        }
+    }
+
+    /// Remembers when the schedule of each CronJob was changed, so that a time of the new schedule
+    /// from before the change does not count as missed. As in Kubernetes, a restart forgets it.
+    ///
+    /// Threads: any, but one for each CronJob at a time.
+    static final class ScheduleChanges {
+        private final Map<NamespacedName, Seen> seen = new ConcurrentHashMap<>();
+
+        private record Seen(String schedule, Optional<Instant> changed) {}
+
+        /// Records the present schedule, and returns when it last changed; empty if no change was
+        /// seen.
+        Optional<Instant> lastChange(KubeObject cronJob, Instant now) {
+            String schedule = scheduleOf(cronJob);
+            return seen.merge(
+                            cronJob.key(),
+                            new Seen(schedule, Optional.empty()),
+                            (before, _) ->
+                                    before.schedule().equals(schedule)
+                                            ? before
+                                            : new Seen(schedule, Optional.of(now)))
+                    .changed();
+        }
+
+        /// Records the present schedule as unchanged, because Kubernetes starts its latest missed
+        /// time when the CronJob is resumed.
+        void noteSuspended(KubeObject cronJob) {
+            seen.put(cronJob.key(), new Seen(scheduleOf(cronJob), Optional.empty()));
+        }
+
+        void forget(NamespacedName cronJob) {
+            seen.remove(cronJob);
+        }
+
+        private static String scheduleOf(KubeObject cronJob) {
+            JsonNode spec = cronJob.spec();
+            return spec.path("timeZone").asText("") + " " + spec.path("schedule").asText();
+        }
+    }
+
+    /// The schedule of a CronJob in its time zone.
+    record Timetable(CronExpression schedule, ZoneId zone) {
+        private static final int MAX_MISSED = 100;
+
+        /// Empty, with a warning event, for a stored object that today's validation would refuse.
+        static Optional<Timetable> of(KubeObject cronJob, EventRecorder events) {
+            String schedule = cronJob.spec().path("schedule").asText();
+            String zone =
+                    CronExpression.zoneOf(schedule)
+                            .orElse(cronJob.spec().path("timeZone").asText("UTC"));
+            try {
+                return Optional.of(
+                        new Timetable(
+                                CronExpression.parse(schedule), ZoneId.of(zone, ZoneId.SHORT_IDS)));
+            } catch (DateTimeException unknown) {
+                events.warning(
+                        cronJob,
+                        "UnknownTimeZone",
+                        "invalid timeZone: \"%s\": unknown time zone %s".formatted(zone, zone));
+            } catch (IllegalArgumentException invalid) {
+                events.warning(
+                        cronJob,
+                        "UnparseableSchedule",
+                        "unparseable schedule: \"%s\" : %s"
+                                .formatted(schedule, invalid.getMessage()));
+            }
+            return Optional.empty();
+        }
+
+        Optional<Instant> next(Instant after) {
+            return schedule.next(after, zone);
+        }
+
+        Optional<Instant> latest(Instant after, Instant until) {
+            return schedule.latest(after, until, zone);
+        }
+
+        boolean hasMissedTooMany(Instant after, Instant until) {
+            Optional<Instant> time = Optional.of(after);
+            for (int i = 0; i <= MAX_MISSED && time.isPresent(); i++) {
+                time = next(time.get()).filter(next -> !next.isAfter(until));
+            }
+            return time.isPresent();
         }
     }
 }

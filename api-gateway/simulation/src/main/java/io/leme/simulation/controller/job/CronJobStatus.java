@@ -7,6 +7,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.EventRecorder;
 import java.time.Instant;
 import java.util.HashMap;
@@ -44,10 +45,10 @@ final class CronJobStatus {
         for (KubeObject job : owned) {
             // Records a job whose creation was not followed by a write of the status, as after a
             // crash.
-            ScheduledJobs.scheduledTime(cronJob, job)
+            Jobs.scheduledTime(cronJob, job)
                     .filter(recorded::isBefore)
                     .ifPresent(time -> started(job, time));
-            KubernetesTime.parse(job.status().path("completionTime").asText(""))
+            ApiFields.time(job.status().path("completionTime"))
                     .ifPresent(time -> advance("lastSuccessfulTime", time));
             if (!Jobs.isFinished(job) && !job.isTerminating() && !active.containsKey(job.uid())) {
                 events.warning(
@@ -123,6 +124,6 @@ final class CronJobStatus {
     }
 
     private Optional<Instant> time(String field) {
-        return KubernetesTime.parse(status.path(field).asText(""));
+        return ApiFields.time(status.path(field));
     }
 }

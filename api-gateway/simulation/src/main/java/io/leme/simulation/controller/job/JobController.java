@@ -1,54 +1,56 @@
 package io.leme.simulation.controller.job;
 
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.view.PodView;
+import io.leme.simulation.controller.job.JobStatusWriter.JobPodCounts;
+import io.leme.simulation.controller.owner.PodControl;
 import io.leme.simulation.controller.owner.SlowStart;
-import io.leme.simulation.controller.owner.SyncPacing;
-import io.leme.simulation.informer.Controller;
+import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The controller of Jobs, and the two that clean up after it.
-public final class JobController {
+public final class JobController extends ObjectController {
+    /// Bounds the pacing, because the counters of a Job also include pods that are long gone.
+    private static final int MAX_PACED_PODS = 20_000;
+
     private static final int WORKERS = 4;
 
-    private final ControllerContext context;
-    private final Informer jobs;
-    private final ApiClient client;
-    private final EventRecorder events;
     private final JobPodControl podControl;
     private final JobBackoff backoff = new JobBackoff();
-    private final Controller controller;
 
     private JobController(ControllerContext context) {
-        this.context = context;
-        this.jobs = context.informer(ApiKind.JOB);
-        this.client = context.clientOf("job-controller");
-        this.events = context.events(client, "job-controller");
-        this.podControl = new JobPodControl(client, events, context.informer(ApiKind.POD));
-        this.controller = context.controller("job", WORKERS, this::sync);
+        super(context, ApiKind.JOB, WORKERS, "job-controller");
+        this.podControl =
+                new JobPodControl(
+                        client, new PodControl(client, events), context.informer(ApiKind.POD));
     }
 
     public static void register(ControllerContext context) {
         var self = new JobController(context);
-        var triggers = new JobTriggers(self.jobs, new SyncPacing(context, self.controller));
         context.onReset(self.backoff::forgetAll);
-        context.listen(self.jobs, triggers::jobChanged);
-        context.listen(context.informer(ApiKind.POD), triggers::podChanged);
-        OrphanedJobPods.register(context, self.client);
+        context.listen(self.objects, change -> self.enqueue(change.object()));
+        context.listen(context.informer(ApiKind.POD), self::podChanged);
+        OrphanedJobPods.register(context);
         FinishedJobCleaner.register(context);
     }
 
-    private void sync(NamespacedName key) {
-        KubeObject job = jobs.get(key).orElse(null);
-        if (job == null || Jobs.isFinished(job) || Jobs.isManagedByOther(job)) {
+    @Override
+    protected void forget(NamespacedName key) {
+        backoff.forget(key);
+    }
+
+    @Override
+    protected void sync(KubeObject job) {
+        NamespacedName key = job.key();
+        if (Jobs.isFinished(job) || Jobs.isManagedByOther(job)) {
             backoff.forget(key);
             return;
         }
@@ -94,7 +96,7 @@ public final class JobController {
         SlowStart.forEach(
                 plan.newPods(),
                 pod -> {
-                    podControl.create(job, pod);
+                    podControl.control().create(job, pod);
                     counts.created();
                 });
     }
@@ -129,5 +131,49 @@ public final class JobController {
             SlowStart.forEach(pods, podControl::release);
         }
         status.countReleased(pods);
+    }
+
+    private void podChanged(Change change) {
+        KubeObject pod = change.object();
+        if (change instanceof Change.Updated(KubeObject before, _) && isClaimedAlike(before, pod)) {
+            if (pod.controller().filter(owner -> owner.is(ApiKind.JOB)).isPresent()
+                    && !countsAlike(before, pod)) {
+                enqueueOwner(pod);
+            }
+            return;
+        }
+        change.states().forEach(this::enqueueOwner);
+        if (pod.controller().isEmpty() && !pod.isTerminating()) {
+            objects.in(pod.namespace()).stream()
+                    .filter(job -> !Jobs.isFinished(job) && pod.matches(job.podSelector()))
+                    .forEach(this::enqueue);
+        }
+    }
+
+    private static boolean isClaimedAlike(KubeObject before, KubeObject after) {
+        return before.controller().equals(after.controller())
+                && before.labels().equals(after.labels());
+    }
+
+    private static boolean countsAlike(KubeObject before, KubeObject after) {
+        return before.isTerminating() == after.isTerminating()
+                && before.asPod().isTerminal() == after.asPod().isTerminal()
+                && before.asPod().isReady() == after.asPod().isReady()
+                && JobPod.isTracked(before) == JobPod.isTracked(after)
+                && JobPod.restarts(before) == JobPod.restarts(after)
+                && before.annotation(PodView.COMPLETION_INDEX)
+                        .equals(after.annotation(PodView.COMPLETION_INDEX));
+    }
+
+    private void enqueueOwner(KubeObject pod) {
+        objects.ownerOf(pod).ifPresent(this::enqueue);
+    }
+
+    private void enqueue(KubeObject job) {
+        long pods =
+                Stream.of("active", "succeeded", "failed")
+                        .mapToLong(count -> job.status().path(count).asLong())
+                        .sum();
+        controller.enqueuePaced(job.key(), (int) Math.min(pods, MAX_PACED_PODS));
     }
 }

@@ -1,14 +1,12 @@
 package io.leme.simulation.controller.job;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
+import io.leme.simulation.informer.ApiFields;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// A pod of a Job, interpreted by the Job's spec.
 record JobPod(KubeObject object, JobSpec spec) {
@@ -84,7 +82,10 @@ record JobPod(KubeObject object, JobSpec spec) {
     }
 
     static int restarts(KubeObject pod) {
-        return containerStatuses(pod).mapToInt(each -> each.path("restartCount").asInt()).sum();
+        return pod.asPod()
+                .containerStatuses()
+                .mapToInt(each -> each.path("restartCount").asInt())
+                .sum();
     }
 
     /// When the last container ended; failing that, when the pod ceased to be ready, was deleted,
@@ -100,20 +101,15 @@ record JobPod(KubeObject object, JobSpec spec) {
         if (!object.asPod().isTerminal()) {
             return Optional.empty();
         }
-        return containerStatuses(object)
-                .map(each -> each.at("/state/terminated/finishedAt").asText(""))
-                .flatMap(time -> KubernetesTime.parse(time).stream())
+        return object.asPod()
+                .containerStatuses()
+                .flatMap(each -> ApiFields.time(each.at("/state/terminated/finishedAt")).stream())
                 .max(Comparator.naturalOrder());
     }
 
     private Optional<Instant> deletedAt() {
         long graceSeconds = object.metadata().path("deletionGracePeriodSeconds").asInt();
         return object.meta().deletionTimestamp().map(end -> end.minusSeconds(graceSeconds));
-    }
-
-    private static Stream<JsonNode> containerStatuses(KubeObject pod) {
-        return Stream.of("initContainerStatuses", "containerStatuses")
-                .flatMap(list -> pod.status().path(list).valueStream());
     }
 
     private int number(String annotation, int otherwise) {

@@ -7,25 +7,13 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.simulation.controller.owner.Ownership;
 import io.leme.simulation.controller.owner.PodControl;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Creates, adopts and deletes the pods of Jobs, and sets and removes their tracking finalizer.
-final class JobPodControl {
-    private final ApiClient client;
-    private final PodControl control;
-    private final Ownership ownership;
-    private final Informer pods;
-
-    JobPodControl(ApiClient client, EventRecorder events, Informer pods) {
-        this.client = client;
-        this.control = new PodControl(client, events);
-        this.ownership = new Ownership(client, pods);
-        this.pods = pods;
-    }
+/// Adopts and deletes the pods of Jobs, and sets and removes their tracking finalizer.
+record JobPodControl(ApiClient client, PodControl control, Informer pods) {
 
     /// The pods of a job. Those that it adopts are tracked from now on.
     List<KubeObject> claim(KubeObject job) {
@@ -33,16 +21,12 @@ final class JobPodControl {
                 pods.orphans(job.namespace()).stream()
                         .map(KubeObject::uid)
                         .collect(Collectors.toSet());
-        List<KubeObject> claimed = ownership.claim(job);
+        List<KubeObject> claimed = new Ownership(client, pods).claim(job);
         claimed.replaceAll(pod ->
                 orphans.contains(pod.uid()) && !JobPod.isTracked(pod)
                         ? client.patch(pod, "", finalizerPatch("finalizers"))
                         : pod);
         return claimed;
-    }
-
-    void create(KubeObject job, ObjectNode pod) {
-        control.create(job, pod);
     }
 
     void delete(KubeObject job, JobPod pod) {

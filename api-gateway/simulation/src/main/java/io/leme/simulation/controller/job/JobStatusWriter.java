@@ -7,7 +7,9 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.EventRecorder;
+import io.leme.simulation.informer.Statuses;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -92,8 +94,7 @@ final class JobStatusWriter {
             return Optional.empty();
         }
         long seconds = Math.min(spec.activeDeadlineSeconds().getAsLong(), Integer.MAX_VALUE);
-        return KubernetesTime.parse(status.path(START_TIME).asText())
-                .map(start -> start.plusSeconds(seconds));
+        return ApiFields.time(status.path(START_TIME)).map(start -> start.plusSeconds(seconds));
     }
 
     void recordSuspension() {
@@ -186,5 +187,40 @@ final class JobStatusWriter {
     private void setCondition(String type, boolean holds, String reason, String message) {
         ObjectNode condition = Condition.of(type, holds, reason, message);
         Condition.set(status, condition.put("lastProbeTime", KubernetesTime.seconds(now)), now);
+    }
+
+    /// The numbers of unfinished pods of a Job, including the effects of the present sync.
+    ///
+    /// Threads: any.
+    static final class JobPodCounts {
+        private int active;
+        private int ready;
+        private int terminating;
+
+        JobPodCounts(JobProgress progress) {
+            active = progress.active().size();
+            for (JobPod pod : progress.active()) {
+                ready += pod.object().asPod().isReady() ? 1 : 0;
+            }
+            terminating = progress.terminating().size();
+        }
+
+        synchronized void created() {
+            active++;
+        }
+
+        synchronized void deleted(JobPod pod) {
+            active--;
+            terminating++;
+            if (pod.object().asPod().isReady()) {
+                ready--;
+            }
+        }
+
+        /// Kubernetes leaves out `active` when it is zero, but not the other two.
+        synchronized void writeTo(ObjectNode status) {
+            Statuses.putCount(status, "active", active);
+            status.put("ready", ready).put("terminating", terminating);
+        }
     }
 }

@@ -1,24 +1,39 @@
 package io.leme.simulation.controller.job;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.KubernetesTime;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// The states of a Job that several controllers tell apart.
-public final class Jobs {
-    public static final String COMPLETE = "Complete";
-    public static final String FAILED = "Failed";
+/// The states of a Job, and the Jobs that a schedule starts.
+final class Jobs {
+    /// Oldest first. Times of the API sort as text.
+    static final Comparator<KubeObject> BY_START =
+            Comparator.<KubeObject, String>comparing(
+                            job -> job.status().path("startTime").asText(""))
+                    .thenComparing(KubeObject::name);
+
+    static final String COMPLETE = "Complete";
+    static final String FAILED = "Failed";
 
     private static final String BUILT_IN_CONTROLLER = "kubernetes.io/job-controller";
 
     private Jobs() {}
 
     /// [#COMPLETE] or [#FAILED]; empty while the job has not finished.
-    public static Optional<String> finalCondition(KubeObject job) {
+    static Optional<String> finalCondition(KubeObject job) {
         return Stream.of(COMPLETE, FAILED).filter(type -> job.condition(type).isTrue()).findFirst();
     }
 
-    public static boolean isFinished(KubeObject job) {
+    static boolean isFinished(KubeObject job) {
         return finalCondition(job).isPresent();
     }
 
@@ -27,5 +42,26 @@ public final class Jobs {
                 .path("managedBy")
                 .asText(BUILT_IN_CONTROLLER)
                 .equals(BUILT_IN_CONTROLLER);
+    }
+
+    static ObjectNode newScheduled(KubeObject cronJob, ZonedDateTime scheduled) {
+        JsonNode template = cronJob.spec().path("jobTemplate");
+        String name = name(cronJob, scheduled.toInstant());
+        ObjectNode job =
+                ApiKind.JOB.newObject(cronJob.namespace(), name, template, "labels", "annotations");
+        job.withObject("/metadata/annotations")
+                .put(NewJobs.SCHEDULED, DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(scheduled));
+        return cronJob.reference().control(job);
+    }
+
+    /// Empty for a job that was created by hand.
+    static Optional<Instant> scheduledTime(KubeObject cronJob, KubeObject job) {
+        return job.annotation(NewJobs.SCHEDULED)
+                .flatMap(KubernetesTime::parse)
+                .filter(time -> name(cronJob, time).equals(job.name()));
+    }
+
+    private static String name(KubeObject cronJob, Instant scheduled) {
+        return cronJob.name() + "-" + TimeUnit.SECONDS.toMinutes(scheduled.getEpochSecond());
     }
 }

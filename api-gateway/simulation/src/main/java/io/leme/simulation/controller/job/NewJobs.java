@@ -16,9 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// creating it. The wait is in wall time, as that of a client is.
 ///
 /// Threads: any.
-public final class NewJobs {
+final class NewJobs {
     /// The annotation of a Job that a schedule has started, for which no client waits.
-    public static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
+    static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 
     static final Duration SHORTEST_LIFE = Duration.ofSeconds(3);
 
@@ -28,7 +28,7 @@ public final class NewJobs {
     private final Map<String, Instant> keptUntil = new ConcurrentHashMap<>();
 
     /// To be called before other listeners of Jobs are registered.
-    public NewJobs(ControllerContext context) {
+    NewJobs(ControllerContext context) {
         this.wallTime = context.clock().wallTimers();
         context.listen(context.informer(ApiKind.JOB), this::note);
     }
@@ -43,7 +43,7 @@ public final class NewJobs {
     }
 
     /// For how much longer the Job is to stay; empty if it may go.
-    public Optional<Duration> remaining(KubeObject job) {
+    Optional<Duration> remaining(KubeObject job) {
         return Optional.ofNullable(keptUntil.get(job.uid()))
                 .map(end -> Duration.between(wallTime.instant(), end))
                 .filter(Duration::isPositive);

@@ -1,58 +1,53 @@
 package io.leme.simulation.controller.job;
 
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.apiclient.OwnerReference;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Removes the tracking finalizer from pods that no Job will count any more, since they could never
 /// be deleted otherwise.
-final class OrphanedJobPods {
+final class OrphanedJobPods extends ObjectController {
     private static final int WORKERS = 4;
 
-    private final ApiClient client;
     private final Informer jobs;
-    private final Informer pods;
 
-    private OrphanedJobPods(ControllerContext context, ApiClient client) {
-        this.client = client;
+    private OrphanedJobPods(ControllerContext context) {
+        super(context, ApiKind.POD, WORKERS, "job-controller");
         this.jobs = context.informer(ApiKind.JOB);
-        this.pods = context.informer(ApiKind.POD);
     }
 
-    static void register(ControllerContext context, ApiClient client) {
-        var self = new OrphanedJobPods(context, client);
-        Controller controller = context.controller("job-orphans", WORKERS, self::sync);
+    static void register(ControllerContext context) {
+        var self = new OrphanedJobPods(context);
         Consumer<KubeObject> check =
                 pod -> {
                     if (isOrphaned(pod, self.jobs::get)) {
-                        controller.enqueue(pod.key());
+                        self.controller.enqueue(pod.key());
                     }
                 };
-        context.listen(self.pods, change -> check.accept(change.object()));
+        context.listen(self.objects, change -> check.accept(change.object()));
         context.listen(
                 self.jobs,
                 change -> {
                     if (change instanceof Change.Deleted || Jobs.isFinished(change.object())) {
-                        self.pods.controlledBy(change.object()).forEach(check);
+                        self.objects.controlledBy(change.object()).forEach(check);
                     }
                 });
     }
 
     /// Also asks the server, because the informer may not know a new job yet.
-    private void sync(NamespacedName key) {
-        pods.get(key)
-                .filter(pod -> isOrphaned(pod, jobs::get))
-                .filter(pod -> isOrphaned(pod, name -> client.find(ApiKind.JOB, name)))
-                .ifPresent(pod -> JobPodControl.releaseUnchanged(client, pod));
+    @Override
+    protected void sync(KubeObject pod) {
+        if (isOrphaned(pod, jobs::get) && isOrphaned(pod, name -> client.find(ApiKind.JOB, name))) {
+            JobPodControl.releaseUnchanged(client, pod);
+        }
     }
 
     private static boolean isOrphaned(

@@ -87,12 +87,8 @@ final class HeartbeatMonitor {
 
     private void leaseChanged(Change change) {
         boolean renewed =
-                switch (change) {
-                    case Change.Added _ -> true;
-                    case Change.Updated(KubeObject before, KubeObject after) ->
-                            !before.spec().path("renewTime").equals(after.spec().path("renewTime"));
-                    case Change.Deleted _ -> false;
-                };
+                !(change instanceof Change.Deleted)
+                        && change.affects(lease -> lease.spec().path("renewTime"));
         if (renewed && change.object().namespace().equals(LEASE_NAMESPACE)) {
             heard(change.object().name());
         }

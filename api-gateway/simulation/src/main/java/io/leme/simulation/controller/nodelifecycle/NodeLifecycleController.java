@@ -2,18 +2,18 @@ package io.leme.simulation.controller.nodelifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.view.Condition;
+import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.view.ConditionStatus;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import io.leme.simulation.informer.ObjectIndex;
+import io.leme.simulation.informer.Statuses;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -27,17 +27,11 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// While no node is ready, none has a `NoExecute` taint, because the fault is then likely that of
 /// the control plane, and evicted pods would have nowhere to go.
-final class NodeLifecycleController {
-    private static final String NAME = "node-controller";
+final class NodeLifecycleController extends ObjectController {
     private static final int WORKERS = 4;
     private static final String EXCLUDED_LABEL = "node.kubernetes.io/exclude-disruption";
 
-    private final ControllerContext context;
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final Informer nodes;
     private final Informer pods;
-    private final Controller controller;
     private final HeartbeatMonitor heartbeats;
     private final Instant started;
 
@@ -47,13 +41,8 @@ final class NodeLifecycleController {
     private final Set<String> notReady = ConcurrentHashMap.newKeySet();
 
     private NodeLifecycleController(ControllerContext context) {
-        this.context = context;
-        this.client = context.clientOf(NAME);
-        this.events = context.events(client, NAME);
-        this.nodes = context.informer(ApiKind.NODE);
+        super(context, ApiKind.NODE, WORKERS, "node-controller");
         this.pods = context.informer(ApiKind.POD);
-        this.controller =
-                context.controller(NAME, WORKERS, key -> nodes.get(key).ifPresent(this::sync));
         this.heartbeats =
                 new HeartbeatMonitor(
                         context, node -> controller.enqueue(new NamespacedName("", node)));
@@ -64,7 +53,7 @@ final class NodeLifecycleController {
         var lifecycle = new NodeLifecycleController(context);
         lifecycle.heartbeats.watch(context);
         SilencedNodes.register(context, lifecycle.heartbeats);
-        context.listen(lifecycle.nodes, lifecycle::nodeChanged);
+        context.listen(lifecycle.objects, lifecycle::nodeChanged);
     }
 
     private void nodeChanged(Change change) {
@@ -74,7 +63,7 @@ final class NodeLifecycleController {
         include(ready, node, counts && node.asNode().ready().isTrue());
         include(notReady, node, counts && !node.asNode().ready().isTrue());
         if (isOutage() != wasOutage) {
-            nodes.all().forEach(each -> controller.enqueue(each.key()));
+            controller.enqueueAll(objects.all());
         }
         controller.enqueue(node.key());
         if (change instanceof Change.Deleted) {
@@ -100,7 +89,8 @@ final class NodeLifecycleController {
         return ready.isEmpty() && !notReady.isEmpty();
     }
 
-    private void sync(KubeObject node) {
+    @Override
+    protected void sync(KubeObject node) {
         if (heartbeats.isSilent(node.name())
                 && !node.asNode().ready().is(ConditionStatus.UNKNOWN)) {
             // This write triggers another sync, which updates the taints and the pods.
@@ -146,10 +136,52 @@ final class NodeLifecycleController {
     }
 
     private void markNotReady(KubeObject pod) {
-        ObjectNode status = pod.status().deepCopy();
         ObjectNode condition = pod.asPod().ready().json().deepCopy();
-        Condition.set(status, condition.put("status", ConditionStatus.FALSE.text()), context.now());
-        client.updateStatus(pod, status);
+        condition.put("status", ConditionStatus.FALSE.text());
+        client.updateStatus(pod, Statuses.with(pod, condition, context.now()));
         events.warning(pod, "NodeNotReady", "Node is not ready");
+    }
+
+    /// Counts the grace period in cluster time for the simulated nodes that an annotation tells to
+    /// be silent. No heartbeat can come from them, so a test with a faster clock need not wait for
+    /// one.
+    static final class SilencedNodes {
+        private final ControllerContext context;
+        private final HeartbeatMonitor heartbeats;
+        private final Informer nodes;
+        private final Controller controller;
+        private final Map<NamespacedName, Instant> since = new ConcurrentHashMap<>();
+
+        private SilencedNodes(ControllerContext context, HeartbeatMonitor heartbeats) {
+            this.context = context;
+            this.heartbeats = heartbeats;
+            this.nodes = context.informer(ApiKind.NODE);
+            this.controller = context.controller("silenced-nodes", 1, this::sync);
+        }
+
+        static void register(ControllerContext context, HeartbeatMonitor heartbeats) {
+            var silenced = new SilencedNodes(context, heartbeats);
+            silenced.controller.watch(
+                    silenced.nodes, change -> change.anyState(SilencedNodes::isSilenced));
+        }
+
+        private static boolean isSilenced(KubeObject node) {
+            return node.annotation(SimulationKeys.NODE_STATE)
+                            .orElse("")
+                            .equals(SimulationKeys.SILENT)
+                    && node.asNode().isSimulated();
+        }
+
+        private void sync(NamespacedName key) {
+            if (nodes.get(key).filter(SilencedNodes::isSilenced).isEmpty()) {
+                since.remove(key);
+                return;
+            }
+            Instant due =
+                    since.computeIfAbsent(key, _ -> context.now()).plus(HeartbeatMonitor.GRACE);
+            if (controller.dueOrRequeue(key, due)) {
+                heartbeats.expire(key.name());
+            }
+        }
     }
 }

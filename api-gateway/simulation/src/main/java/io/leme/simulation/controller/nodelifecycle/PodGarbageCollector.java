@@ -113,9 +113,7 @@ final class PodGarbageCollector {
     private void removeOrphans(NamespacedName node, List<KubeObject> orphans) {
         Instant now = context.now();
         Instant due = missingSince.computeIfAbsent(node, _ -> now).plus(QUARANTINE);
-        if (now.isBefore(due)) {
-            byNode.enqueueAt(node, due);
-        } else if (client.find(ApiKind.NODE, node).isEmpty()) {
+        if (byNode.dueOrRequeue(node, due) && client.find(ApiKind.NODE, node).isEmpty()) {
             String message = "PodGC: node no longer exists";
             for (KubeObject pod : orphans) {
                 remove(pod, new PodStatusPatch(pod).disrupted("DeletionByPodGC", message, now));

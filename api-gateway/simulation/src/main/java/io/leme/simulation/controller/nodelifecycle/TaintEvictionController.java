@@ -1,16 +1,14 @@
 package io.leme.simulation.controller.nodelifecycle;
 
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.placement.Taint;
 import io.leme.machinery.placement.Tolerations;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import io.leme.simulation.informer.ObjectIndex;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes the pods that do not tolerate a `NoExecute` taint of their node, or no longer do. Its
 /// keys are pods.
-final class TaintEvictionController {
+final class TaintEvictionController extends ObjectController {
     private static final String NAME = "taint-eviction-controller";
     private static final String REASON = "TaintManagerEviction";
     private static final int WORKERS = 4;
@@ -28,12 +26,7 @@ final class TaintEvictionController {
     /// A toleration for longer than a century counts as one without end, so that no time overflows.
     private static final long FOR_EVER_SECONDS = Duration.ofDays(36_500).toSeconds();
 
-    private final ControllerContext context;
-    private final ApiClient client;
-    private final EventRecorder events;
     private final Informer nodes;
-    private final Informer pods;
-    private final Controller controller;
 
     /// The pods whose toleration is running out.
     private final Map<NamespacedName, Countdown> countdowns = new ConcurrentHashMap<>();
@@ -41,18 +34,14 @@ final class TaintEvictionController {
     private record Countdown(String podUid, Instant start) {}
 
     private TaintEvictionController(ControllerContext context) {
-        this.context = context;
-        this.client = context.clientOf("node-controller");
-        this.events = context.events(client, NAME);
+        super(context, ApiKind.POD, WORKERS, "node-controller", NAME);
         this.nodes = context.informer(ApiKind.NODE);
-        this.pods = context.informer(ApiKind.POD);
-        this.controller = context.controller(NAME, WORKERS, this::sync);
     }
 
     static void register(ControllerContext context) {
         var eviction = new TaintEvictionController(context);
         context.listen(eviction.nodes, eviction::nodeChanged);
-        context.listen(eviction.pods, eviction::podChanged);
+        context.listen(eviction.objects, eviction::podChanged);
         context.onReset(() -> {
             eviction.countdowns.keySet().forEach(eviction.controller::enqueue);
             eviction.countdowns.clear();
@@ -66,8 +55,7 @@ final class TaintEvictionController {
                         ? !evictingTaints(before).equals(taints)
                         : !taints.isEmpty();
         if (matters) {
-            pods.indexed(ObjectIndex.NODE_NAME, change.object().name())
-                    .forEach(pod -> controller.enqueue(pod.key()));
+            controller.enqueueAll(objects.indexed(ObjectIndex.NODE_NAME, change.object().name()));
         }
     }
 
@@ -78,10 +66,16 @@ final class TaintEvictionController {
         }
     }
 
-    private void sync(NamespacedName key) {
-        KubeObject pod = pods.get(key).filter(each -> !each.isTerminating()).orElse(null);
-        if (pod == null) {
-            countdowns.remove(key);
+    @Override
+    protected void forget(NamespacedName key) {
+        countdowns.remove(key);
+    }
+
+    @Override
+    protected void sync(KubeObject pod) {
+        NamespacedName key = pod.key();
+        if (pod.isTerminating()) {
+            forget(key);
             return;
         }
         long seconds = toleratedSeconds(Tolerations.of(pod.spec()), taintsFor(pod));
@@ -98,10 +92,8 @@ final class TaintEvictionController {
                         new Countdown(pod.uid(), now),
                         (known, fresh) -> known.podUid().equals(pod.uid()) ? known : fresh);
         Instant deadline = deadline(pod, countdown.start().plusSeconds(seconds));
-        if (now.isBefore(deadline)) {
-            controller.enqueueAt(key, deadline);
-        } else {
-            evict(pod, now);
+        if (controller.dueOrRequeue(key, deadline)) {
+            evict(pod, context.now());
         }
     }
 

@@ -21,14 +21,7 @@ import java.util.stream.Collectors;
 
 /// Finds the objects of an owner: adopts orphans that match, and releases its objects that no
 /// longer do.
-public final class Ownership {
-    private final ApiClient client;
-    private final Informer dependents;
-
-    public Ownership(ApiClient client, Informer dependents) {
-        this.client = client;
-        this.dependents = dependents;
-    }
+public record Ownership(ApiClient client, Informer dependents) {
 
     /// Makes a controller sync an owner when one of its objects changes, and when an orphan appears
     /// that it may adopt.
@@ -50,13 +43,8 @@ public final class Ownership {
 
     private static boolean mayNeedAdoption(Change change) {
         return change.object().controller().isEmpty()
-                && switch (change) {
-                    case Change.Added _ -> true;
-                    case Change.Updated(KubeObject before, KubeObject after) ->
-                            before.controller().isPresent()
-                                    || !before.labels().equals(after.labels());
-                    case Change.Deleted _ -> false;
-                };
+                && !(change instanceof Change.Deleted)
+                && (change.affects(KubeObject::controller) || change.affects(KubeObject::labels));
     }
 
     /// Claims the objects that the selector of the owner matches.
@@ -73,12 +61,8 @@ public final class Ownership {
             if (belongs.test(object)) {
                 claimed.add(object);
             } else if (!owner.isTerminating()) {
-                patch(
-                        object,
-                        JsonNodeFactory.instance
-                                .objectNode()
-                                .put("$patch", "delete")
-                                .put("uid", owner.uid()));
+                ObjectNode removal = JsonNodeFactory.instance.objectNode().put("$patch", "delete");
+                patch(object, removal.put("uid", owner.uid()));
             }
         }
         List<KubeObject> orphans = dependents.orphans(owner.namespace());
@@ -99,9 +83,7 @@ public final class Ownership {
     /// Asks the server, because the informer may not know yet that the owner was deleted with
     /// `--cascade=orphan`, and the garbage collector would delete what it adopts.
     private void requireAlive(KubeObject owner) {
-        if (client.find(owner.kind(), owner.key())
-                .filter(fresh -> fresh.uid().equals(owner.uid()) && !fresh.isTerminating())
-                .isEmpty()) {
+        if (client.reread(owner).filter(fresh -> !fresh.isTerminating()).isEmpty()) {
             throw ApiErrors.of(StatusReason.CONFLICT, owner + " has just been deleted");
         }
     }

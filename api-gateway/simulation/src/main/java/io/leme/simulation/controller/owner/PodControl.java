@@ -11,14 +11,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.informer.EventRecorder;
 
 /// Creates and deletes the pods of a workload, and records the events for it.
-public final class PodControl {
-    private final ApiClient client;
-    private final EventRecorder events;
-
-    public PodControl(ApiClient client, EventRecorder events) {
-        this.client = client;
-        this.events = events;
-    }
+public record PodControl(ApiClient client, EventRecorder events) {
 
     /// A new pod from a pod template, with a generated name and the owner as its controller.
     public static ObjectNode podFrom(KubeObject owner, JsonNode template) {

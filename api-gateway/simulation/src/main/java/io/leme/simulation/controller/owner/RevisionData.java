@@ -68,6 +68,11 @@ public final class RevisionData {
     static String hash(JsonNode data, int collisionCount) {
         int hash = fnv1(FNV_OFFSET, GoJson.of(data));
         hash = fnv1(hash, Integer.toString(collisionCount).getBytes(StandardCharsets.US_ASCII));
+        return encode(hash);
+    }
+
+    /// Spells a hash as Kubernetes does in names.
+    public static String encode(int hash) {
         var text = new StringBuilder();
         Integer.toUnsignedString(hash)
                 .chars()

@@ -105,9 +105,7 @@ public final class RevisionHistory {
         try {
             return Optional.of(client.create(ApiKind.CONTROLLER_REVISION, revision));
         } catch (ApiException refused) {
-            if (!refused.is(StatusReason.ALREADY_EXISTS)) {
-                throw refused;
-            }
+            refused.throwUnless(StatusReason.ALREADY_EXISTS);
             KubeObject other =
                     client.find(
                                     ApiKind.CONTROLLER_REVISION,

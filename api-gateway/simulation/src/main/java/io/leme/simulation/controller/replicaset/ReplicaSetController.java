@@ -1,22 +1,24 @@
 package io.leme.simulation.controller.replicaset;
 
-import io.leme.machinery.apiclient.ApiClient;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.simulation.controller.owner.Ownership;
 import io.leme.simulation.controller.owner.PodControl;
 import io.leme.simulation.controller.owner.SlowStart;
-import io.leme.simulation.informer.Controller;
+import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /// Creates and deletes the pods of ReplicaSets and ReplicationControllers, and writes their status.
-public final class ReplicaSetController {
+public final class ReplicaSetController extends ObjectController {
     private static final int WORKERS = 5;
 
     /// Bounds the creations or deletions of a sync, so that a large set follows a change of its
@@ -27,23 +29,15 @@ public final class ReplicaSetController {
     /// the limit of its client; here nothing else would keep them from filling the store.
     private static final int MAX_FAILED_PODS_PER_SECOND = 20;
 
-    private final ControllerContext context;
-    private final Informer sets;
     private final Informer pods;
-    private final ApiClient client;
     private final Ownership ownership;
     private final PodControl podControl;
-    private final Controller controller;
 
     private ReplicaSetController(ControllerContext context, ApiKind kind, String name) {
-        this.context = context;
-        this.sets = context.informer(kind);
+        super(context, kind, WORKERS, name);
         this.pods = context.informer(ApiKind.POD);
-        this.client = context.clientOf(name);
         this.ownership = new Ownership(client, pods);
-        this.podControl = new PodControl(client, context.events(client, name));
-        this.controller =
-                context.controller(name, WORKERS, key -> sets.get(key).ifPresent(this::sync));
+        this.podControl = new PodControl(client, events);
     }
 
     public static void register(ControllerContext context) {
@@ -53,21 +47,21 @@ public final class ReplicaSetController {
     }
 
     private void listen() {
-        var triggers = new ReplicaTriggers(context, controller, sets);
-        context.listen(sets, triggers::setChanged);
-        context.listen(pods, triggers::podChanged);
+        context.listen(objects, this::setChanged);
+        context.listen(pods, this::podChanged);
     }
 
-    private void sync(KubeObject set) {
-        ReplicaSpec spec = ReplicaSpec.of(set);
-        ReplicaPods own = ReplicaPods.claim(ownership, set, spec.selector());
-        int missing = set.isTerminating() ? 0 : spec.replicas() - own.active().size();
+    @Override
+    protected void sync(KubeObject set) {
+        ReplicaPods own = ReplicaPods.claim(ownership, set, set.podSelector());
+        int replicas = set.spec().path("replicas").asInt();
+        int missing = set.isTerminating() ? 0 : replicas - own.active().size();
         Instant now = context.now();
         if (missing > 0 && own.terminalCreatedThisSecond(now) >= MAX_FAILED_PODS_PER_SECOND) {
             controller.enqueueAt(set.key(), now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1));
             missing = 0;
         }
-        var status = new ReplicaStatus(set, spec, now);
+        var status = new ReplicaStatus(set, now);
         try {
             if (missing > 0) {
                 create(set, Math.min(missing, MAX_REQUESTS_PER_SYNC), own);
@@ -114,10 +108,54 @@ public final class ReplicaSetController {
         if (set.controller().isEmpty()) {
             return active;
         }
-        return sets.in(set.namespace()).stream()
+        return objects.in(set.namespace()).stream()
                 .filter(other -> other.controller().equals(set.controller()))
                 .flatMap(other -> pods.controlledBy(other).stream())
                 .filter(each -> each.asPod().isActive())
                 .toList();
+    }
+
+    private void setChanged(Change change) {
+        if (change instanceof Change.Updated(KubeObject before, KubeObject after)
+                && before.generation() == after.generation()) {
+            schedule(after);
+        } else {
+            controller.enqueue(change.object().key());
+        }
+    }
+
+    private void podChanged(Change change) {
+        KubeObject pod = change.object();
+        boolean claimMayChange = true;
+        if (change instanceof Change.Updated(KubeObject before, _)) {
+            claimMayChange =
+                    !before.controller().equals(pod.controller())
+                            || !before.labels().equals(pod.labels());
+            if (!claimMayChange && countsAlike(before, pod)) {
+                return;
+            }
+        }
+        change.states().forEach(state -> objects.ownerOf(state).ifPresent(this::schedule));
+        if (claimMayChange && pod.controller().isEmpty() && !(change instanceof Change.Deleted)) {
+            objects.in(pod.namespace()).stream()
+                    .filter(set -> pod.matches(set.podSelector()))
+                    .forEach(this::schedule);
+        }
+    }
+
+    private static boolean countsAlike(KubeObject before, KubeObject after) {
+        return before.isTerminating() == after.isTerminating()
+                && before.asPod().isTerminal() == after.asPod().isTerminal()
+                && readyTime(before).equals(readyTime(after));
+    }
+
+    private static Optional<JsonNode> readyTime(KubeObject pod) {
+        return pod.asPod().isReady()
+                ? Optional.of(pod.asPod().ready().json().path("lastTransitionTime"))
+                : Optional.empty();
+    }
+
+    private void schedule(KubeObject set) {
+        controller.enqueuePaced(set.key(), set.status().path("replicas").asInt());
     }
 }

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.Condition;
+import io.leme.simulation.informer.Statuses;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,19 +17,15 @@ final class ReplicaStatus {
     private static final String FAILURE = "ReplicaFailure";
 
     private final KubeObject set;
-    private final ReplicaSpec spec;
     private final Instant now;
     private final ObjectNode status = JsonNodeFactory.instance.objectNode();
     private Optional<Instant> nextAvailable = Optional.empty();
 
-    ReplicaStatus(KubeObject set, ReplicaSpec spec, Instant now) {
+    ReplicaStatus(KubeObject set, Instant now) {
         this.set = set;
-        this.spec = spec;
         this.now = now;
         status.put("observedGeneration", set.generation());
-        if (set.status().has("conditions")) {
-            status.set("conditions", set.status().get("conditions").deepCopy());
-        }
+        Statuses.keepConditions(status, set);
         Condition.remove(status, FAILURE);
     }
 
@@ -35,7 +33,7 @@ final class ReplicaStatus {
     /// write of the status would start another attempt without a pause.
     void failed(String reason, ApiException refused) {
         if (set.condition(FAILURE).isTrue()) {
-            status.set("conditions", set.status().get("conditions"));
+            Statuses.keepConditions(status, set);
         } else {
             Condition.set(
                     status, Condition.of(FAILURE, true, reason, refused.status().message()), now);
@@ -44,20 +42,22 @@ final class ReplicaStatus {
 
     void count(ReplicaPods pods) {
         List<KubeObject> active = pods.active();
+        var templateLabels = LabelSelector.ofLabels(set.spec().at("/template/metadata/labels"));
+        int minReadySeconds = set.spec().path("minReadySeconds").asInt();
         int labeled = 0;
         int ready = 0;
         int available = 0;
         for (KubeObject pod : active) {
-            labeled += pod.matches(spec.templateLabels()) ? 1 : 0;
+            labeled += pod.matches(templateLabels) ? 1 : 0;
             if (pod.asPod().isReady()) {
                 ready++;
-                available += isAvailable(pod) ? 1 : 0;
+                available += isAvailable(pod, minReadySeconds) ? 1 : 0;
             }
         }
         status.put("replicas", active.size());
-        putUnlessZero("fullyLabeledReplicas", labeled);
-        putUnlessZero("readyReplicas", ready);
-        putUnlessZero("availableReplicas", available);
+        Statuses.putCount(status, "fullyLabeledReplicas", labeled);
+        Statuses.putCount(status, "readyReplicas", ready);
+        Statuses.putCount(status, "availableReplicas", available);
         if (set.kind().equals(ApiKind.REPLICA_SET)) {
             status.put("terminatingReplicas", pods.terminating());
         }
@@ -72,11 +72,11 @@ final class ReplicaStatus {
         return status;
     }
 
-    private boolean isAvailable(KubeObject readyPod) {
-        if (spec.minReadySeconds() == 0) {
+    private boolean isAvailable(KubeObject readyPod, int minReadySeconds) {
+        if (minReadySeconds == 0) {
             return true;
         }
-        Optional<Instant> from = readyPod.asPod().availableAt(spec.minReadySeconds());
+        Optional<Instant> from = readyPod.asPod().availableAt(minReadySeconds);
         if (from.isEmpty() || !from.get().isAfter(now)) {
             return from.isPresent();
         }
@@ -84,11 +84,5 @@ final class ReplicaStatus {
             nextAvailable = from;
         }
         return false;
-    }
-
-    private void putUnlessZero(String field, int count) {
-        if (count != 0) {
-            status.put(field, count);
-        }
     }
 }

@@ -19,16 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Creates, repairs and deletes the pods of StatefulSets, and records the events for it.
-final class StatefulPods {
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final StatefulClaims claims;
-
-    StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claims) {
-        this.client = client;
-        this.events = events;
-        this.claims = claims;
-    }
+record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claims) {
 
     /// Creates a pod and its claims, unless the claims of an earlier pod have yet to go.
     void create(StatefulSet set, long ordinal, KubeObject revision) {

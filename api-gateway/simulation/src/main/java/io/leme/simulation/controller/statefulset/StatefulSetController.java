@@ -1,6 +1,7 @@
 package io.leme.simulation.controller.statefulset;
 
-import io.leme.machinery.apiclient.ApiClient;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelSelector;
@@ -9,10 +10,9 @@ import io.leme.simulation.controller.owner.RevisionHistory;
 import io.leme.simulation.controller.owner.Revisions;
 import io.leme.simulation.controller.owner.SlowStart;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
+import io.leme.simulation.informer.Statuses;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -20,31 +20,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 
 /// Keeps the pods, claims, revisions and status of each StatefulSet as its spec says.
-public final class StatefulSetController {
-    private static final String NAME = "statefulset-controller";
+public final class StatefulSetController extends ObjectController {
     private static final int WORKERS = 5;
 
-    private final ControllerContext context;
-    private final ApiClient client;
-    private final Informer sets;
     private final Ownership ownership;
     private final RevisionHistory history;
     private final StatefulPods podWrites;
-    private final Controller controller;
 
     private StatefulSetController(ControllerContext context) {
-        this.context = context;
-        this.client = context.clientOf(NAME);
-        this.sets = context.informer(ApiKind.STATEFUL_SET);
+        super(context, ApiKind.STATEFUL_SET, WORKERS, "statefulset-controller");
         this.ownership = new Ownership(client, context.informer(ApiKind.POD));
         this.history = new RevisionHistory(context, client, "controller.kubernetes.io/hash");
-        EventRecorder events = context.events(client, NAME);
         var claims = new StatefulClaims(client, context.informer(ApiKind.VOLUME_CLAIM), events);
         this.podWrites = new StatefulPods(client, events, claims);
-        this.controller =
-                context.controller(NAME, WORKERS, key -> sets.get(key).ifPresent(this::sync));
     }
 
     public static void register(ControllerContext context) {
@@ -52,9 +43,9 @@ public final class StatefulSetController {
     }
 
     private void watch() {
-        controller.watch(sets);
-        ownership.watch(context, controller, sets);
-        history.watch(context, controller, sets);
+        controller.watch(objects);
+        ownership.watch(context, controller, objects);
+        history.watch(context, controller, objects);
         context.listen(context.informer(ApiKind.POD), this::podChanged);
         context.listen(context.informer(ApiKind.VOLUME_CLAIM), this::claimChanged);
     }
@@ -62,28 +53,22 @@ public final class StatefulSetController {
     /// A set may wait for the name of a pod that is not its own.
     private void podChanged(Change change) {
         if (change instanceof Change.Deleted(KubeObject pod)) {
-            sets.get(pod.namespace(), StatefulSet.parentName(pod))
+            objects.get(pod.namespace(), StatefulSet.parentName(pod))
                     .ifPresent(set -> controller.enqueue(set.key()));
         }
     }
 
     /// A set may wait until a claim is gone, or is released by a deleted pod.
     private void claimChanged(Change change) {
-        boolean matters =
-                switch (change) {
-                    case Change.Added _ -> false;
-                    case Change.Updated(KubeObject before, KubeObject after) ->
-                            !before.controller().equals(after.controller());
-                    case Change.Deleted _ -> true;
-                };
-        if (matters) {
-            sets.in(change.object().namespace()).stream()
+        if (!(change instanceof Change.Added) && change.affects(KubeObject::controller)) {
+            objects.in(change.object().namespace()).stream()
                     .filter(set -> StatefulClaims.isOf(StatefulSet.of(set), change.object()))
                     .forEach(set -> controller.enqueue(set.key()));
         }
     }
 
-    private void sync(KubeObject object) {
+    @Override
+    protected void sync(KubeObject object) {
         StatefulSet set = StatefulSet.of(object);
         LabelSelector selector = object.podSelector();
         List<KubeObject> pods =
@@ -95,7 +80,7 @@ public final class StatefulSetController {
         Instant now = context.now();
         if (object.isTerminating()) {
             history.read(object)
-                    .map(revisions -> StatefulSetStatus.of(set, revisions, pods, Set.of(), now))
+                    .map(revisions -> status(set, revisions, pods, Set.of(), now))
                     .ifPresent(status -> client.updateStatus(object, status));
             return;
         }
@@ -106,7 +91,7 @@ public final class StatefulSetController {
             var steps = StatefulSetPlan.of(set, pods, revisions.latest().name(), now);
             carryOut(steps, set, revisions, deleted);
         } finally {
-            client.updateStatus(object, StatefulSetStatus.of(set, revisions, pods, deleted, now));
+            client.updateStatus(object, status(set, revisions, pods, deleted, now));
         }
         trimHistory(set, revisions, pods);
     }
@@ -121,7 +106,7 @@ public final class StatefulSetController {
                     podWrites.delete(set, pod);
                     deleted.add(pod);
                 };
-        KubeObject current = StatefulSetStatus.currentRevision(set, revisions);
+        KubeObject current = currentRevision(set, revisions);
         SlowStart.forEach(steps.deleteEnded(), delete);
         steps.repair().forEach(pod -> podWrites.repair(set, pod));
         SlowStart.forEach(
@@ -148,10 +133,53 @@ public final class StatefulSetController {
     /// Revisions that are in use do not count against the limit.
     private void trimHistory(StatefulSet set, Revisions revisions, List<KubeObject> pods) {
         Set<String> used = new HashSet<>();
-        used.add(StatefulSetStatus.currentRevision(set, revisions).name());
+        used.add(currentRevision(set, revisions).name());
         pods.forEach(pod -> used.add(pod.labels().path(StatefulSet.REVISION_LABEL).asText("")));
         history.deleteOldest(
                 revisions.older().stream().filter(each -> !used.contains(each.name())).toList(),
                 set.revisionHistoryLimit());
+    }
+
+    /// @param deleted the pods among `pods` that this sync has deleted
+    private static ObjectNode status(
+            StatefulSet set,
+            Revisions revisions,
+            List<KubeObject> pods,
+            Set<KubeObject> deleted,
+            Instant now) {
+        List<KubeObject> staying =
+                pods.stream()
+                        .filter(pod -> !pod.isTerminating() && !deleted.contains(pod))
+                        .toList();
+        String update = revisions.latest().name();
+        long updated = countOfRevision(staying, update);
+        long ready = pods.stream().filter(StatefulSet::isRunningAndReady).count();
+        boolean complete =
+                set.isRolling()
+                        && LongStream.of(updated, ready, pods.size())
+                                .allMatch(count -> count == set.replicas());
+        String current = complete ? update : currentRevision(set, revisions).name();
+
+        ObjectNode status = JsonNodeFactory.instance.objectNode();
+        status.put("observedGeneration", set.object().generation()).put("replicas", pods.size());
+        Statuses.putCount(status, "readyReplicas", ready);
+        Statuses.putCount(status, "currentReplicas", countOfRevision(staying, current));
+        Statuses.putCount(status, "updatedReplicas", updated);
+        status.put("currentRevision", current).put("updateRevision", update);
+        status.put("collisionCount", revisions.collisionCount());
+        Statuses.keepConditions(status, set.object());
+        return status.put(
+                "availableReplicas",
+                pods.stream().filter(pod -> set.isAvailable(pod, now)).count());
+    }
+
+    private static KubeObject currentRevision(StatefulSet set, Revisions revisions) {
+        return revisions.namedOrLatest(set.object().status().path("currentRevision").asText(""));
+    }
+
+    private static long countOfRevision(List<KubeObject> pods, String revision) {
+        return pods.stream()
+                .filter(pod -> revision.equals(pod.label(StatefulSet.REVISION_LABEL)))
+                .count();
     }
 }

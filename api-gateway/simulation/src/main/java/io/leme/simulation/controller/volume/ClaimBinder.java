@@ -1,60 +1,57 @@
 package io.leme.simulation.controller.volume;
 
-import io.leme.machinery.apiclient.ApiClient;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
+import io.leme.machinery.view.StorageView;
 import io.leme.machinery.view.VolumePhase;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import io.leme.simulation.informer.ObjectIndex;
 import java.util.List;
 import java.util.Optional;
 
 /// Binds each claim to a volume, and notices when it loses it.
-final class ClaimBinder {
+final class ClaimBinder extends ObjectController {
     private static final int WORKERS = 4;
 
     /// The volumes that any claim may take, by class.
     private static final ObjectIndex FREE =
-            new ObjectIndex(
-                    volume -> isFree(volume) ? List.of(volume.asVolume().className()) : List.of());
+            ObjectIndex.where(ClaimBinder::isFree, volume -> volume.asVolume().className());
 
     /// The claims that refer to no volume, by class.
     private static final ObjectIndex WAITING =
-            new ObjectIndex(claim ->
-                    claim.asClaim().volumeName().isEmpty()
-                            ? List.of(claim.asClaim().className())
-                            : List.of());
+            ObjectIndex.where(
+                    claim -> claim.asClaim().volumeName().isEmpty(),
+                    claim -> claim.asClaim().className());
 
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final Informer claims;
     private final Informer volumes;
-    private final BindingWriter writer;
     private final ProvisioningRequests provisioning;
-    private final Controller controller;
 
-    ClaimBinder(ControllerContext context, ApiClient client, EventRecorder events) {
-        this.client = client;
-        this.events = events;
-        this.claims = context.informer(ApiKind.VOLUME_CLAIM);
+    ClaimBinder(ControllerContext context) {
+        super(
+                context,
+                ApiKind.VOLUME_CLAIM,
+                WORKERS,
+                VolumeBindings.ACCOUNT,
+                VolumeBindings.SOURCE);
         this.volumes = context.informer(ApiKind.VOLUME);
-        this.writer = new BindingWriter(client);
-        this.provisioning = new ProvisioningRequests(context, client, events);
-        this.controller = context.controller("claim-binder", WORKERS, this::sync);
+        Informer classes = context.informer(ApiKind.STORAGE_CLASS);
+        this.provisioning =
+                new ProvisioningRequests(client, events, classes, context.informer(ApiKind.POD));
     }
 
-    void watch(ControllerContext context) {
-        controller.watch(claims);
+    void watch() {
+        controller.watch(objects);
         context.listen(volumes, this::onVolume);
         context.listen(
-                context.informer(ApiKind.STORAGE_CLASS),
+                provisioning.classes(),
                 change -> {
                     enqueue(WAITING, change.object().name());
                     enqueue(WAITING, "");
@@ -72,25 +69,23 @@ final class ClaimBinder {
     }
 
     private void enqueue(ObjectIndex index, String value) {
-        claims.indexed(index, value).forEach(claim -> controller.enqueue(claim.key()));
+        controller.enqueueAll(objects.indexed(index, value));
     }
 
     private static boolean isFree(KubeObject volume) {
         return volume.asVolume().claim().isEmpty() && volume.asVolume().is(VolumePhase.AVAILABLE);
     }
 
-    private void sync(NamespacedName key) {
-        claims.get(key)
-                .ifPresent(claim -> {
-                    if (claim.annotation(ClaimView.BIND_COMPLETED).isPresent()) {
-                        keepBound(claim);
-                    } else if (claim.asClaim().volumeName().isEmpty()) {
-                        bindToBest(claim);
-                    } else {
-                        volumes.get("", claim.asClaim().volumeName())
-                                .ifPresent(volume -> bindToNamed(claim, volume));
-                    }
-                });
+    @Override
+    protected void sync(KubeObject claim) {
+        if (claim.annotation(ClaimView.BIND_COMPLETED).isPresent()) {
+            keepBound(claim);
+        } else if (claim.asClaim().volumeName().isEmpty()) {
+            bindToBest(claim);
+        } else {
+            volumes.get("", claim.asClaim().volumeName())
+                    .ifPresent(volume -> bindToNamed(claim, volume));
+        }
     }
 
     /// If the class waits for a consumer, the scheduler chooses among the free volumes, and
@@ -104,14 +99,13 @@ final class ClaimBinder {
         if (best.isEmpty() && !provisioning.waitsForConsumer(className)) {
             best = VolumeMatch.bestFree(claim, volumes.indexed(FREE, className));
         }
-        best.ifPresentOrElse(
-                volume -> writer.bind(volume, claim), () -> provisioning.request(claim));
+        best.ifPresentOrElse(volume -> bind(volume, claim), () -> provisioning.request(claim));
     }
 
     private void bindToNamed(KubeObject claim, KubeObject volume) {
         Optional<String> mismatch = VolumeMatch.mismatch(volume, claim);
         if (volume.asVolume().refersTo(claim.key(), claim.uid())) {
-            writer.bind(volume, claim);
+            bind(volume, claim);
         } else if (volume.asVolume().claim().isPresent()) {
             events.warning(
                     claim,
@@ -124,7 +118,7 @@ final class ClaimBinder {
                     "Cannot bind to requested volume \"%s\": %s"
                             .formatted(volume.name(), mismatch.get()));
         } else {
-            writer.bind(volume, claim);
+            bind(volume, claim);
         }
     }
 
@@ -149,28 +143,70 @@ final class ClaimBinder {
                     "ClaimLost",
                     "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
         } else if (volume.asVolume().claimUid().equals(claim.uid())) {
-            writer.bind(volume, claim);
+            bind(volume, claim);
         } else if (volume.asVolume().claim().isPresent()) {
             lose(
                     claim,
                     "ClaimMisbound",
                     "Two claims are bound to the same volume, this one is bound incorrectly");
-        } else if (stillExists(claim)) {
-            writer.bind(volume, claim);
+        } else if (client.reread(claim).isPresent()) {
+            // A volume that was freed after its claim was deleted must not be bound to it again.
+            bind(volume, claim);
         }
-    }
-
-    /// A volume that was freed after its claim was deleted must not be bound to it again.
-    private boolean stillExists(KubeObject claim) {
-        return client.find(ApiKind.VOLUME_CLAIM, claim.key())
-                .filter(current -> current.uid().equals(claim.uid()))
-                .isPresent();
     }
 
     private void lose(KubeObject claim, String reason, String message) {
         if (!claim.asClaim().is(ClaimPhase.LOST)) {
-            writer.setLost(claim);
+            ObjectNode status = claim.copyOfStatus().put("phase", ClaimPhase.LOST.text());
+            status.remove(List.of("accessModes", "capacity", "currentVolumeAttributesClassName"));
+            client.updateStatus(claim, status);
             events.warning(claim, reason, message);
         }
+    }
+
+    /// Skips the steps that are done already, so it also completes an interrupted binding.
+    private void bind(KubeObject volume, KubeObject claim) {
+        KubeObject taken =
+                VolumeBindings.setPhase(client, take(volume, claim), VolumePhase.BOUND, "");
+        KubeObject bound =
+                client.update(
+                        claim,
+                        changed -> {
+                            ObjectNode annotations = changed.withObject("/metadata/annotations");
+                            if (claim.asClaim().volumeName().isEmpty()) {
+                                changed.withObjectProperty("spec").put("volumeName", volume.name());
+                                annotations.put(StorageView.BOUND_BY_CONTROLLER, "yes");
+                            }
+                            annotations.put(ClaimView.BIND_COMPLETED, "yes");
+                        });
+        client.updateStatus(bound, boundStatus(bound, taken));
+    }
+
+    private KubeObject take(KubeObject volume, KubeObject claim) {
+        if (volume.asVolume().claimUid().equals(claim.uid())) {
+            return volume;
+        }
+        return client.update(
+                volume,
+                changed -> {
+                    changed.withObjectProperty("spec").set("claimRef", claim.objectReference());
+                    if (!volume.asVolume().refersTo(claim.key(), claim.uid())) {
+                        changed.withObject("/metadata/annotations")
+                                .put(StorageView.BOUND_BY_CONTROLLER, "yes");
+                    }
+                });
+    }
+
+    /// The capacity is copied only once, because from then on a resizer maintains it.
+    private static ObjectNode boundStatus(KubeObject claim, KubeObject volume) {
+        ObjectNode status = claim.copyOfStatus().put("phase", ClaimPhase.BOUND.text());
+        status.set("accessModes", volume.spec().path("accessModes"));
+        if (!claim.asClaim().is(ClaimPhase.BOUND)) {
+            status.set("capacity", volume.spec().path("capacity"));
+            if (volume.spec().path("volumeAttributesClassName") instanceof TextNode name) {
+                status.set("currentVolumeAttributesClassName", name);
+            }
+        }
+        return status;
     }
 }

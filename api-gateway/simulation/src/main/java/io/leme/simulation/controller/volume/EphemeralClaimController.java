@@ -2,41 +2,31 @@ package io.leme.simulation.controller.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.util.List;
 import java.util.Optional;
 
 /// Creates a claim for each generic ephemeral volume of a pod. The pod owns it, so the garbage
 /// collector deletes it with the pod.
-final class EphemeralClaimController {
+final class EphemeralClaimController extends ObjectController {
     private static final int WORKERS = 2;
 
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final Informer pods;
     private final Informer claims;
-    private final Controller controller;
 
     EphemeralClaimController(ControllerContext context) {
-        this.client = context.clientOf("ephemeral-volume-controller");
-        this.events = context.events(client, "ephemeral_volume");
-        this.pods = context.informer(ApiKind.POD);
+        super(context, ApiKind.POD, WORKERS, "ephemeral-volume-controller", "ephemeral_volume");
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
-        this.controller = context.controller("ephemeral-volume", WORKERS, this::sync);
     }
 
-    void watch(ControllerContext context) {
+    void watch() {
         controller.watch(
-                pods,
+                objects,
                 change ->
                         change instanceof Change.Added(KubeObject pod)
                                 && !ephemeral(pod).isEmpty());
@@ -44,8 +34,8 @@ final class EphemeralClaimController {
                 claims,
                 change -> {
                     if (change instanceof Change.Deleted(KubeObject claim)) {
-                        pods.indexed(VolumeBindings.PODS_BY_CLAIM, claim.key().path())
-                                .forEach(pod -> controller.enqueue(pod.key()));
+                        controller.enqueueAll(
+                                objects.indexed(VolumeBindings.PODS_BY_CLAIM, claim.key().path()));
                     }
                 });
     }
@@ -54,10 +44,11 @@ final class EphemeralClaimController {
         return pod.asPod().volumes().valueStream().filter(v -> v.hasNonNull("ephemeral")).toList();
     }
 
-    private void sync(NamespacedName key) {
-        pods.get(key)
-                .filter(pod -> !pod.isTerminating())
-                .ifPresent(pod -> ephemeral(pod).forEach(volume -> ensureClaim(pod, volume)));
+    @Override
+    protected void sync(KubeObject pod) {
+        if (!pod.isTerminating()) {
+            ephemeral(pod).forEach(volume -> ensureClaim(pod, volume));
+        }
     }
 
     private void ensureClaim(KubeObject pod, JsonNode volume) {

@@ -2,12 +2,10 @@ package io.leme.simulation.controller.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
-import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.DefaultStorageClass;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.ClaimView;
 import io.leme.machinery.view.VolumeBindingMode;
-import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import java.util.List;
@@ -15,23 +13,12 @@ import java.util.Optional;
 
 /// Hands a claim for which there is no volume to the provisioner of its class, or says in an event
 /// what the claim waits for.
-final class ProvisioningRequests {
+record ProvisioningRequests(
+        ApiClient client, EventRecorder events, Informer classes, Informer pods) {
     private static final List<String> PROVISIONER_ANNOTATIONS =
             List.of(
                     "volume.beta.kubernetes.io/storage-provisioner",
                     "volume.kubernetes.io/storage-provisioner");
-
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final Informer classes;
-    private final Informer pods;
-
-    ProvisioningRequests(ControllerContext context, ApiClient client, EventRecorder events) {
-        this.client = client;
-        this.events = events;
-        this.classes = context.informer(ApiKind.STORAGE_CLASS);
-        this.pods = context.informer(ApiKind.POD);
-    }
 
     boolean waitsForConsumer(String className) {
         return classes.get("", className)
@@ -103,7 +90,7 @@ final class ProvisioningRequests {
                 client.update(
                         claim,
                         changed -> {
-                            ObjectNode annotations = VolumeBindings.annotations(changed);
+                            ObjectNode annotations = changed.withObject("/metadata/annotations");
                             PROVISIONER_ANNOTATIONS.forEach(
                                     name -> annotations.put(name, provisioner));
                         });

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.view.VolumePhase;
 import io.leme.simulation.informer.ObjectIndex;
 import java.util.List;
@@ -13,6 +12,9 @@ import java.util.List;
 /// The indexes by which volumes, claims and pods find each other, and the writes that the volume
 /// controllers share.
 final class VolumeBindings {
+    static final String ACCOUNT = "persistent-volume-binder";
+    static final String SOURCE = "persistentvolume-controller";
+
     /// Volumes by `NAMESPACE/NAME` of the claim that they refer to.
     static final ObjectIndex VOLUMES_BY_CLAIM =
             new ObjectIndex(volume ->
@@ -40,9 +42,5 @@ final class VolumeBindings {
         ObjectNode status = JsonNodeFactory.instance.objectNode().put("phase", phase.text());
         return client.updateStatus(
                 volume, message.isEmpty() ? status : status.put("message", message));
-    }
-
-    static ObjectNode annotations(ObjectNode object) {
-        return ObjectMeta.of(object).writable().withObjectProperty("annotations");
     }
 }

@@ -1,6 +1,5 @@
 package io.leme.simulation.controller.volume;
 
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.simulation.informer.Change;
@@ -12,11 +11,9 @@ public final class VolumeControllers {
     private VolumeControllers() {}
 
     public static void register(ControllerContext context) {
-        ApiClient client = context.clientOf("persistent-volume-binder");
-        EventRecorder events = context.events(client, "persistentvolume-controller");
-        new ClaimBinder(context, client, events).watch(context);
-        new VolumeReclaimer(context, client, events).watch(context);
-        new EphemeralClaimController(context).watch(context);
+        new ClaimBinder(context).watch();
+        new VolumeReclaimer(context).watch();
+        new EphemeralClaimController(context).watch();
         reportExpansions(context);
     }
 

@@ -3,62 +3,46 @@ package io.leme.simulation.controller.volume;
 import static io.leme.simulation.controller.volume.VolumeBindings.setPhase;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ReclaimPolicy;
 import io.leme.machinery.view.StorageView;
 import io.leme.machinery.view.VolumePhase;
 import io.leme.machinery.view.VolumeView;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Maintains the phase of volumes that are not bound, and applies the reclaim policy to those whose
 /// claim is gone. It changes objects only, never files.
-final class VolumeReclaimer {
+final class VolumeReclaimer extends ObjectController {
     private static final int WORKERS = 2;
 
-    private final ApiClient client;
-    private final EventRecorder events;
     private final Informer claims;
-    private final Informer volumes;
-    private final Controller controller;
 
-    VolumeReclaimer(ControllerContext context, ApiClient client, EventRecorder events) {
-        this.client = client;
-        this.events = events;
+    VolumeReclaimer(ControllerContext context) {
+        super(context, ApiKind.VOLUME, WORKERS, VolumeBindings.ACCOUNT, VolumeBindings.SOURCE);
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
-        this.volumes = context.informer(ApiKind.VOLUME);
-        this.controller = context.controller("volume-reclaimer", WORKERS, this::sync);
     }
 
-    void watch(ControllerContext context) {
-        controller.watch(volumes);
-        context.listen(
+    void watch() {
+        controller.watch(objects);
+        controller.watchRelated(
                 claims,
                 change ->
-                        volumes.indexed(
-                                        VolumeBindings.VOLUMES_BY_CLAIM,
-                                        change.object().key().path())
-                                .forEach(volume -> controller.enqueue(volume.key())));
+                        objects.indexed(
+                                VolumeBindings.VOLUMES_BY_CLAIM, change.object().key().path()));
     }
 
-    private void sync(NamespacedName key) {
-        volumes.get(key)
-                .ifPresent(volume -> {
-                    if (volume.asVolume().claimUid().isEmpty()) {
-                        setPhase(client, volume, VolumePhase.AVAILABLE, "");
-                    } else {
-                        claimOf(volume)
-                                .ifPresentOrElse(
-                                        claim -> check(volume, claim), () -> release(volume));
-                    }
-                });
+    @Override
+    protected void sync(KubeObject volume) {
+        if (volume.asVolume().claimUid().isEmpty()) {
+            setPhase(client, volume, VolumePhase.AVAILABLE, "");
+        } else {
+            claimOf(volume).ifPresentOrElse(claim -> check(volume, claim), () -> release(volume));
+        }
     }
 
     private Optional<KubeObject> claimOf(KubeObject volume) {
@@ -112,7 +96,7 @@ final class VolumeReclaimer {
                             ObjectNode spec = changed.withObjectProperty("spec");
                             if (volume.annotation(StorageView.BOUND_BY_CONTROLLER).isPresent()) {
                                 spec.remove("claimRef");
-                                VolumeBindings.annotations(changed)
+                                changed.withObject("/metadata/annotations")
                                         .remove(StorageView.BOUND_BY_CONTROLLER);
                             } else {
                                 spec.withObjectProperty("claimRef").remove("uid");

@@ -1,15 +1,16 @@
 package io.leme.simulation.node.assumed;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
+import io.leme.simulation.informer.Informer;
 import io.leme.simulation.node.assumed.AssumptionStore.Assumption;
 import io.leme.simulation.node.pod.PodEvent;
 import java.time.Duration;
@@ -28,14 +29,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// Threads: any.
 public final class AssumedObjects {
+    private static final List<String> HOOKS = List.of("helm.sh/hook", "argocd.argoproj.io/hook");
+
     /// Every pod mounts it, but only a gateway with a CA publishes it.
     public static final String ROOT_CA = "kube-root-ca.crt";
 
     private static final Logger LOG = LoggerFactory.getLogger(AssumedObjects.class);
-
-    /// An administrator, because it reads roles and objects of any kind.
-    private static final User USER =
-            User.authenticated("system:simulated-writers", "", List.of(User.MASTERS));
 
     /// Roles and custom objects have no informers here, so the search is repeated while a pod
     /// waits: first after the shortest pause, and then after ever longer ones.
@@ -55,7 +54,9 @@ public final class AssumedObjects {
     public AssumedObjects(ControllerContext context, boolean strict) {
         this.context = context;
         this.strict = strict;
-        this.client = context.client(USER);
+
+        // It reads roles and objects of any kind.
+        this.client = context.administrator("system:simulated-writers");
         this.store = new AssumptionStore(client, context.informer(ApiKind.NAMESPACE));
         this.searches = context.controller("assumed-objects", 1, this::search);
     }
@@ -111,7 +112,7 @@ public final class AssumedObjects {
             return;
         }
         try {
-            store.add(pod.namespace(), new FinishedWriters(context, client).of(pod));
+            store.add(pod.namespace(), writtenBy(pod));
         } catch (ApiException refused) {
             if (refused.is(StatusReason.CONFLICT)) {
                 throw refused;
@@ -176,5 +177,105 @@ public final class AssumedObjects {
 
     private static Duration longer(Duration pause) {
         return Collections.min(List.of(pause.multipliedBy(5).dividedBy(4), LONGEST_PAUSE));
+    }
+
+    /// Finds what a pod that succeeds would have written. That has to happen before anybody sees it
+    /// succeed, because Helm then deletes a hook and its role.
+    private List<Assumption> writtenBy(KubeObject pod) {
+        PodCommands commands = PodCommands.ofAll(pod);
+        AccountRights rights = rights(pod);
+        List<Assumption> found = new ArrayList<>();
+        for (ConfigKind kind : ConfigKind.values()) {
+            for (String name : written(pod.namespace(), kind, commands, rights)) {
+                found.add(new Assumption(kind, name, AssumptionStore.writerOf(pod)));
+            }
+        }
+        return found;
+    }
+
+    /// If a pod names objects, only those are assumed, so that a misspelt reference still fails.
+    private List<String> written(
+            String namespace, ConfigKind kind, PodCommands commands, AccountRights rights) {
+        List<String> names = new ArrayList<>(commands.names(kind));
+        boolean creates = rights.mayCreate(kind);
+        rights.names(kind).stream()
+                .filter(name -> creates || rights.mayChange(kind, name))
+                .forEach(names::add);
+        boolean any = creates && (names.isEmpty() || commands.computesName(kind));
+        Informer objects = context.informer(kind.api());
+        names.removeIf(
+                name -> objects.get(namespace, name).isPresent() && !rights.mayChange(kind, name));
+        if (any) {
+            names.add(AssumptionStore.ANY);
+        }
+        return names;
+    }
+
+    /// Reads no roles for the account `default` unless the pod is a hook, because most Jobs use it.
+    private AccountRights rights(KubeObject pod) {
+        NamespacedName account = NamespaceRights.accountOf(pod);
+        return account.name().equals("default") && !isHook(pod)
+                ? AccountRights.NONE
+                : new NamespaceRights(client, pod.namespace()).of(account);
+    }
+
+    private boolean isHook(KubeObject pod) {
+        KubeObject object =
+                pod.controller()
+                        .filter(owner -> owner.is(ApiKind.JOB))
+                        .flatMap(job ->
+                                context.informer(ApiKind.JOB).get(pod.namespace(), job.name()))
+                        .orElse(pod);
+        return HOOKS.stream().anyMatch(each -> object.annotation(each).isPresent());
+    }
+
+    /// A Secret or ConfigMap that a pod needs.
+    ///
+    /// @param keys those that it must have
+    record ConfigReference(ConfigKind kind, String name, List<String> keys) {
+        private static final Map<String, ConfigKind> FIELDS =
+                Map.of(
+                        "secret",
+                        ConfigKind.SECRET,
+                        "secretRef",
+                        ConfigKind.SECRET,
+                        "secretKeyRef",
+                        ConfigKind.SECRET,
+                        "configMap",
+                        ConfigKind.CONFIG_MAP,
+                        "configMapRef",
+                        ConfigKind.CONFIG_MAP,
+                        "configMapKeyRef",
+                        ConfigKind.CONFIG_MAP);
+
+        /// The references of volumes and variables that are not optional.
+        static List<ConfigReference> of(KubeObject pod) {
+            List<ConfigReference> found = new ArrayList<>();
+            collect(pod.spec(), found);
+            return found;
+        }
+
+        private static void collect(JsonNode node, List<ConfigReference> found) {
+            if (node.isArray()) {
+                node.forEach(each -> collect(each, found));
+            }
+            for (Map.Entry<String, JsonNode> field : node.properties()) {
+                ConfigKind kind = FIELDS.get(field.getKey());
+                JsonNode value = field.getValue();
+                String name = value.path("secretName").asText(value.path("name").asText(""));
+                if (kind == null) {
+                    collect(value, found);
+                } else if (!name.isEmpty() && !value.path("optional").asBoolean()) {
+                    found.add(new ConfigReference(kind, name, value.findValuesAsText("key")));
+                }
+            }
+        }
+
+        boolean lacksKeyIn(KubeObject object) {
+            JsonNode tree = object.tree();
+            return keys.stream()
+                    .anyMatch(key ->
+                            !tree.path("data").has(key) && !tree.path("binaryData").has(key));
+        }
     }
 }

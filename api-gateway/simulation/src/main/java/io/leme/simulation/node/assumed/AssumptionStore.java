@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /// `RESOURCE/NAME by WRITER`; the name `*` stands for any object that does not exist.
 ///
 /// Threads: any.
-final class AssumptionStore {
+record AssumptionStore(ApiClient client, Informer namespaces) {
     static final String ANNOTATION = SimulationKeys.PREFIX + "assumed";
     static final String ANY = "*";
 
@@ -26,16 +26,8 @@ final class AssumptionStore {
 
     private static final String BY = " by ";
 
-    private final ApiClient client;
-    private final Informer namespaces;
-
     /// @param writer such as `Job create-certificate`
     record Assumption(ConfigKind kind, String name, String writer) {}
-
-    AssumptionStore(ApiClient client, Informer namespaces) {
-        this.client = client;
-        this.namespaces = namespaces;
-    }
 
     boolean isEmpty(String namespace) {
         return namespaces.get("", namespace).flatMap(each -> each.annotation(ANNOTATION)).isEmpty();

@@ -19,12 +19,6 @@ import java.util.Set;
 ///
 /// Threads: one.
 final class NamespaceRights {
-    private static final String GROUP = "rbac.authorization.k8s.io";
-    private static final ApiKind ROLE = ApiKind.v1(GROUP, "Role", "roles");
-    private static final ApiKind CLUSTER_ROLE = ApiKind.v1(GROUP, "ClusterRole", "clusterroles");
-    private static final ApiKind BINDING = ApiKind.v1(GROUP, "RoleBinding", "rolebindings");
-    private static final ApiKind CLUSTER_BINDING =
-            ApiKind.v1(GROUP, "ClusterRoleBinding", "clusterrolebindings");
 
     private final ApiClient client;
     private final String namespace;
@@ -34,8 +28,8 @@ final class NamespaceRights {
     NamespaceRights(ApiClient client, String namespace) {
         this.client = client;
         this.namespace = namespace;
-        client.list(BINDING, namespace, LabelSelector.EVERYTHING).forEach(this::add);
-        client.list(CLUSTER_BINDING, "", LabelSelector.EVERYTHING).forEach(this::add);
+        client.list(ApiKind.ROLE_BINDING, namespace, LabelSelector.EVERYTHING).forEach(this::add);
+        client.list(ApiKind.CLUSTER_ROLE_BINDING, "", LabelSelector.EVERYTHING).forEach(this::add);
     }
 
     private void add(KubeObject binding) {
@@ -74,9 +68,9 @@ final class NamespaceRights {
     }
 
     private Optional<KubeObject> role(JsonNode reference) {
-        boolean local = reference.path("kind").asText("").equals(ROLE.kind());
+        boolean local = reference.path("kind").asText("").equals(ApiKind.ROLE.kind());
         return client.find(
-                local ? ROLE : CLUSTER_ROLE,
+                local ? ApiKind.ROLE : ApiKind.CLUSTER_ROLE,
                 new NamespacedName(local ? namespace : "", reference.path("name").asText("")));
     }
 }

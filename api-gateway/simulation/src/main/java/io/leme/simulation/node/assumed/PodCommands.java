@@ -48,8 +48,8 @@ record PodCommands(String text) {
     /// Empty if no container has started.
     static Optional<PodCommands> ofStarted(KubeObject pod) {
         Set<String> started =
-                Stream.of("initContainerStatuses", "containerStatuses")
-                        .flatMap(list -> pod.status().path(list).valueStream())
+                pod.asPod()
+                        .containerStatuses()
                         .filter(each ->
                                 each.path("state").has("running")
                                         || each.at("/state/terminated/exitCode").asInt(1) == 0)

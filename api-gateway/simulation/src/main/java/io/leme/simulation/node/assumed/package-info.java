@@ -2,7 +2,7 @@
 /// is never created, but pods do not wait for it.
 ///
 /// An annotation of the namespace holds what is assumed, so it outlives the container, as the
-/// object would. [FinishedWriters] adds to it when a pod succeeds, and [WriterSearch] while a pod
+/// object would. [AssumedObjects] adds to it when a pod succeeds, and [WriterSearch] while a pod
 /// waits.
 @NullMarked
 package io.leme.simulation.node.assumed;

@@ -1,6 +1,7 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.TextList;
 import io.leme.simulation.node.stream.shell.ShellStatement;
 import io.leme.simulation.node.stream.shell.SimulatedShell;
 import java.time.Duration;
@@ -28,24 +29,18 @@ record CommandOutcome(Duration runFor, int exitCode) {
     private static final Pattern PAUSE_IMAGE = Pattern.compile("(?:[^@]*/)?pause(?:[:@][^/]*)?");
 
     static CommandOutcome of(ContainerSpec container) {
-        List<String> words = words(container.json().path("command"));
+        List<String> words = new ArrayList<>(TextList.of(container.json().path("command")));
         if (words.isEmpty() && PAUSE_IMAGE.matcher(container.image()).matches()) {
             return ENDLESS;
         }
-        words.addAll(words(container.json().path("args")));
+        words.addAll(TextList.of(container.json().path("args")));
         return container.json().path("stdin").asBoolean() && ShellStatement.readsInput(words)
                 ? ENDLESS
                 : read(statements(words), container.isLongRunning());
     }
 
     static CommandOutcome ofHook(JsonNode command) {
-        return read(statements(words(command)), false);
-    }
-
-    private static List<String> words(JsonNode list) {
-        List<String> words = new ArrayList<>();
-        list.forEach(word -> words.add(word.asText()));
-        return words;
+        return read(statements(TextList.of(command)), false);
     }
 
     private static List<ShellStatement> statements(List<String> words) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.KubernetesTime;
+import io.leme.simulation.informer.ApiFields;
 import java.time.Instant;
 import java.util.stream.Stream;
 
@@ -92,7 +93,7 @@ record ContainerReport(ObjectNode json) {
 
     /// When the last run has ended.
     Instant finished() {
-        return KubernetesTime.parse(lastExit().path("finishedAt").asText("")).orElse(Instant.EPOCH);
+        return ApiFields.time(lastExit().path("finishedAt")).orElse(Instant.EPOCH);
     }
 
     private JsonNode lastExit() {

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The grammar of the names of images, as the Go module `distribution/reference` has it. The
 /// repetitions are possessive, so that a long name can't overflow the stack.
-public final class ImageReference {
+final class ImageReference {
     private static final String LABEL = "[a-zA-Z0-9]++(?:-++[a-zA-Z0-9]++)*+";
     private static final String REGISTRY =
             "(?:" + LABEL + "(?:\\." + LABEL + ")*+|\\[[a-fA-F0-9:]++\\])(?::[0-9]++)?";
@@ -30,7 +30,7 @@ public final class ImageReference {
     private ImageReference() {}
 
     /// The message of `InvalidImageName`; empty if the name is valid.
-    public static Optional<String> problem(String image) {
+    static Optional<String> problem(String image) {
         return parseError(image)
                 .map(why ->
                         ("Failed to apply default image tag %1$s: couldn't parse image"

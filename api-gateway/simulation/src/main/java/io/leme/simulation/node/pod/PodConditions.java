@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.PodPhase;
+import io.leme.simulation.informer.Statuses;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -12,16 +13,10 @@ import java.util.stream.Stream;
 
 /// Writes the conditions of a pod that a kubelet owns, and leaves the others as they are.
 record PodConditions(KubeObject pod, PodStep step) {
-    /// Notes that a status or a condition describes the present spec.
-    static void observe(KubeObject pod, ObjectNode target) {
-        if (pod.generation() > 0) {
-            target.set("observedGeneration", pod.metadata().get("generation"));
-        }
-    }
 
     void set(String type, boolean holds, String reason, String message) {
         ObjectNode condition = Condition.of(type, holds, reason, message).putNull("lastProbeTime");
-        observe(pod, condition);
+        Statuses.observe(pod, condition);
         Condition.set(step.status(), condition, step.now());
     }
 

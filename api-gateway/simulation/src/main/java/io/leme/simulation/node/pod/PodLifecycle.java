@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.PodPhase;
+import io.leme.simulation.informer.ApiFields;
+import io.leme.simulation.informer.Statuses;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +50,7 @@ public final class PodLifecycle {
                 .put("reason", refusal.reason())
                 .put("message", "Pod was rejected: " + refusal.message())
                 .put("startTime", KubernetesTime.seconds(now));
-        PodConditions.observe(pod, step.status());
+        Statuses.observe(pod, step.status());
         step.events().add(PodEvent.warning("", refusal.reason(), refusal.message()));
         return step;
     }
@@ -88,7 +91,7 @@ public final class PodLifecycle {
     }
 
     private void accept() {
-        PodConditions.observe(pod, status);
+        Statuses.observe(pod, status);
         if (!status.has("startTime")) {
             status.put("startTime", KubernetesTime.seconds(step.now()));
         }
@@ -168,7 +171,8 @@ public final class PodLifecycle {
         PodHost.Refusal failure = ending.failure().get();
         status.put("reason", failure.reason()).put("message", failure.message());
         if (failure.reason().equals(PodEnding.EVICTED)) {
-            conditions.set("DisruptionTarget", true, "TerminationByKubelet", failure.message());
+            conditions.set(
+                    Statuses.DISRUPTION_TARGET, true, "TerminationByKubelet", failure.message());
             step.notices().add(PodEvent.warning("", failure.reason(), failure.message()));
         } else {
             step.notices().add(PodEvent.normal("", failure.reason(), failure.message()));
@@ -208,5 +212,42 @@ public final class PodLifecycle {
                 !status.has("reason")
                         && mains.stream().allMatch(each -> each.report().hasSucceeded());
         status.put("phase", (succeeded ? PodPhase.SUCCEEDED : PodPhase.FAILED).text());
+    }
+
+    /// Why a pod is stopped before its containers have ended.
+    ///
+    /// @param failure the reason and message for the status; empty for a deletion, where the exit
+    ///   codes decide the phase
+    record PodEnding(GracePeriod grace, Optional<PodHost.Refusal> failure) {
+        static final String EVICTED = "Evicted";
+
+        private static final PodHost.Refusal DEADLINE =
+                new PodHost.Refusal(
+                        "DeadlineExceeded",
+                        "Pod was active on the node longer than the specified deadline");
+
+        /// Empty while the pod may run.
+        static Optional<PodEnding> of(KubeObject pod, PodHost host, PodStep step) {
+            Optional<PodHost.Refusal> eviction =
+                    host.eviction().map(message -> new PodHost.Refusal(EVICTED, message));
+            if (eviction.isPresent()) {
+                return Optional.of(
+                        new PodEnding(GracePeriod.of(step.now(), Duration.ZERO), eviction));
+            }
+            if (pod.isTerminating()) {
+                long seconds = pod.metadata().path("deletionGracePeriodSeconds").asLong();
+                var grace = GracePeriod.of(host.deletedAt(), Delays.seconds(seconds));
+                return Optional.of(new PodEnding(grace, Optional.empty()));
+            }
+            JsonNode limit = pod.spec().path("activeDeadlineSeconds");
+            if (!limit.isNumber()) {
+                return Optional.empty();
+            }
+            return ApiFields.time(step.status().path("startTime"))
+                    .map(start -> start.plus(Delays.seconds(limit.asLong())))
+                    .filter(step::reached)
+                    .map(deadline -> GracePeriod.of(deadline, ContainerSpec.gracePeriod(pod)))
+                    .map(grace -> new PodEnding(grace, Optional.of(DEADLINE)));
+        }
     }
 }

@@ -20,10 +20,7 @@ public final class PodStep {
 
     PodStep(KubeObject pod, Instant now) {
         this.now = now;
-        this.status =
-                pod.status() instanceof ObjectNode stored
-                        ? stored.deepCopy()
-                        : pod.tree().objectNode();
+        this.status = pod.copyOfStatus();
     }
 
     public ObjectNode status() {

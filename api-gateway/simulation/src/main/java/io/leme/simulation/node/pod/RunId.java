@@ -2,7 +2,8 @@ package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.common.digest.Digests;
-import io.leme.machinery.meta.KubernetesTime;
+import io.leme.machinery.workqueue.Backoff;
+import io.leme.simulation.informer.ApiFields;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,8 +21,8 @@ record RunId(Instant started, int backoffs) {
     private static final Pattern FORM =
             Pattern.compile(SCHEME + "[0-9a-f]{48}([0-9a-f]{2})([0-9a-f]{14})");
 
-    private static final Duration FIRST_BACKOFF = Duration.ofSeconds(10);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    private static final Backoff PAUSES =
+            new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(5));
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
     /// The backoff is at its maximum after this many.
@@ -35,8 +36,7 @@ record RunId(Instant started, int backoffs) {
                     Instant.ofEpochMilli(HexFormat.fromHexDigitsToLong(parts.group(2))),
                     Math.min(MAX_BACKOFFS, HexFormat.fromHexDigits(parts.group(1))));
         }
-        return new RunId(
-                KubernetesTime.parse(state.path("startedAt").asText("")).orElse(Instant.EPOCH), 0);
+        return new RunId(ApiFields.time(state.path("startedAt")).orElse(Instant.EPOCH), 0);
     }
 
     /// @param run unique text for the run
@@ -57,10 +57,7 @@ record RunId(Instant started, int backoffs) {
     /// one after a long run.
     Duration backoff(Instant finished) {
         int count = backoffsAt(finished);
-        if (count == 0) {
-            return Duration.ZERO;
-        }
-        return count == MAX_BACKOFFS ? MAX_BACKOFF : FIRST_BACKOFF.multipliedBy(1L << (count - 1));
+        return count == 0 ? Duration.ZERO : PAUSES.after(count);
     }
 
     /// The `backoffs` of the run after this one.

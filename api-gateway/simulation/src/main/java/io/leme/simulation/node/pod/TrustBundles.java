@@ -8,6 +8,7 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.simulation.informer.ApiFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,14 +50,11 @@ public record TrustBundles(ApiClient client) {
                                     + name
                                     + "\" not found");
         }
-        JsonNode selector = wanted.path("labelSelector");
         boolean found =
-                selector.isObject()
-                        && bundles(LabelSelector.ofObject(selector)).stream()
-                                .anyMatch(each ->
-                                        each.spec()
-                                                .path("signerName")
-                                                .equals(wanted.path("signerName")));
+                ApiFields.selector(wanted.path("labelSelector")).stream()
+                        .flatMap(selector -> bundles(selector).stream())
+                        .map(each -> each.spec().path("signerName"))
+                        .anyMatch(wanted.path("signerName")::equals);
         return found
                 ? Optional.empty()
                 : Optional.of(
@@ -68,10 +66,8 @@ public record TrustBundles(ApiClient client) {
         try {
             return client.list(KIND, "", selector);
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return List.of();
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return List.of();
         }
     }
 }

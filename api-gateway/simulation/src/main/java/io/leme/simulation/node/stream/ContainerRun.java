@@ -2,8 +2,8 @@ package io.leme.simulation.node.stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.simulation.informer.ApiFields;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,8 +58,8 @@ record ContainerRun(int number, Instant started, Optional<Instant> finished) {
     private static ContainerRun of(int number, JsonNode state) {
         return new ContainerRun(
                 number,
-                KubernetesTime.parse(state.path("startedAt").asText("")).orElse(Instant.EPOCH),
-                KubernetesTime.parse(state.path("finishedAt").asText("")));
+                ApiFields.time(state.path("startedAt")).orElse(Instant.EPOCH),
+                ApiFields.time(state.path("finishedAt")));
     }
 
     /// The same run in a later state of the pod.

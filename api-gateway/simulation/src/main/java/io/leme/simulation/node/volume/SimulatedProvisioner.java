@@ -1,58 +1,62 @@
 package io.leme.simulation.node.volume;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.DefaultStorageClass;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
-import io.leme.simulation.informer.Controller;
+import io.leme.machinery.view.ReclaimPolicy;
+import io.leme.machinery.view.VolumeBindingMode;
+import io.leme.machinery.view.VolumePhase;
+import io.leme.machinery.view.VolumeView;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.informer.ObjectController;
 import java.math.BigDecimal;
+import java.util.List;
 
 /// Creates a volume for each claim that the binder hands to it, expands it when the claim grows,
 /// and deletes it when it is released.
-public final class SimulatedProvisioner {
+public final class SimulatedProvisioner extends ObjectController {
+    private static final ApiKind CSI_DRIVER =
+            ApiKind.v1("storage.k8s.io", "CSIDriver", "csidrivers");
+    private static final String CLASS_NAME = "standard";
+
     /// The name of the provisioner and of its CSI driver.
     static final String NAME = "volumes.simulation.leme.io";
 
     private static final int WORKERS = 4;
 
-    private final ApiClient client;
-    private final EventRecorder events;
-    private final Informer claims;
     private final Informer volumes;
     private final Informer classes;
 
     /// Acts as the volume binder, because no other standard role may create, resize and delete
     /// volumes.
     private SimulatedProvisioner(ControllerContext context) {
-        this.client = context.clientOf("persistent-volume-binder");
-        this.events = context.events(client, NAME);
-        this.claims = context.informer(ApiKind.VOLUME_CLAIM);
+        super(context, ApiKind.VOLUME_CLAIM, WORKERS, "persistent-volume-binder", NAME);
         this.volumes = context.informer(ApiKind.VOLUME);
         this.classes = context.informer(ApiKind.STORAGE_CLASS);
     }
 
     public static void register(ControllerContext context) {
-        SimulatedDriverInstaller.register(context);
-        new SimulatedProvisioner(context).watch(context);
+        new SimulatedProvisioner(context).watch();
     }
 
-    private void watch(ControllerContext context) {
-        Controller provisioner = context.controller("provisioner", WORKERS, this::syncClaim);
-        provisioner.watch(claims);
-        context.listen(
+    private void watch() {
+        context.controller("driver-installer", 1, _ -> install())
+                .enqueue(new NamespacedName("", NAME));
+        controller.watch(objects);
+        controller.watchRelated(
                 classes,
-                _ ->
-                        claims.all().stream()
-                                .filter(SimulatedProvisioner::needsVolume)
-                                .forEach(claim -> provisioner.enqueue(claim.key())));
+                _ -> objects.all().stream().filter(SimulatedProvisioner::needsVolume).toList());
         context.controller("volume-deleter", WORKERS, this::syncVolume).watch(volumes);
     }
 
@@ -64,29 +68,25 @@ public final class SimulatedProvisioner {
                         .isPresent();
     }
 
-    private void syncClaim(NamespacedName key) {
-        claims.get(key)
-                .ifPresent(claim -> {
-                    ClaimView view = claim.asClaim();
-                    if (needsVolume(claim)) {
-                        classes.get("", view.className())
-                                .ifPresent(found -> provision(claim, found));
-                    } else if (view.is(ClaimPhase.BOUND) && hasGrown(claim)) {
-                        client.find(ApiKind.VOLUME, new NamespacedName("", view.volumeName()))
-                                .filter(SimulatedVolume::isSimulated)
-                                .ifPresent(volume -> expand(claim, volume));
-                    }
-                });
+    @Override
+    protected void sync(KubeObject claim) {
+        ClaimView view = claim.asClaim();
+        if (needsVolume(claim)) {
+            classes.get("", view.className()).ifPresent(found -> provision(claim, found));
+        } else if (view.is(ClaimPhase.BOUND) && hasGrown(claim)) {
+            client.find(ApiKind.VOLUME, new NamespacedName("", view.volumeName()))
+                    .filter(SimulatedProvisioner::isSimulated)
+                    .ifPresent(volume -> expand(claim, volume));
+        }
     }
 
     private static boolean hasGrown(KubeObject claim) {
-        String capacity = claim.status().at("/capacity/storage").asText("0");
-        return claim.asClaim().bytes().compareTo(Quantity.amount(capacity).orElse(BigDecimal.ZERO))
-                > 0;
+        BigDecimal capacity = ApiFields.amount(claim.status().at("/capacity/storage"));
+        return claim.asClaim().bytes().compareTo(capacity) > 0;
     }
 
     private void provision(KubeObject claim, KubeObject storageClass) {
-        String name = SimulatedVolume.nameFor(claim);
+        String name = nameFor(claim);
         if (volumes.get("", name).isPresent()) {
             return;
         }
@@ -99,7 +99,7 @@ public final class SimulatedProvisioner {
             return;
         }
         try {
-            client.createIfAbsent(ApiKind.VOLUME, SimulatedVolume.of(claim, storageClass));
+            client.createIfAbsent(ApiKind.VOLUME, newVolume(claim, storageClass));
         } catch (ApiException refused) {
             reportFailure(claim, storageClass, refused.status().message());
             throw refused;
@@ -128,6 +128,75 @@ public final class SimulatedProvisioner {
     }
 
     private void syncVolume(NamespacedName key) {
-        volumes.get(key).filter(SimulatedVolume::isToBeDeleted).ifPresent(client::delete);
+        volumes.get(key).filter(SimulatedProvisioner::isToBeDeleted).ifPresent(client::delete);
+    }
+
+    /// The same for each attempt, so that a claim never gets two volumes.
+    private static String nameFor(KubeObject claim) {
+        return "pvc-" + claim.uid();
+    }
+
+    private static boolean isSimulated(KubeObject volume) {
+        return volume.spec().at("/csi/driver").asText("").equals(NAME);
+    }
+
+    private static boolean isToBeDeleted(KubeObject volume) {
+        return isSimulated(volume)
+                && !volume.isTerminating()
+                && volume.asVolume().is(VolumePhase.RELEASED)
+                && volume.asVolume().has(ReclaimPolicy.DELETE);
+    }
+
+    /// A volume that is reserved for the claim.
+    private static ObjectNode newVolume(KubeObject claim, KubeObject storageClass) {
+        ObjectNode volume = ApiKind.VOLUME.newObject("", nameFor(claim));
+        volume.withObject("/metadata/annotations").put(VolumeView.PROVISIONED_BY, NAME);
+        ObjectNode spec = volume.putObject("spec").put("storageClassName", storageClass.name());
+        spec.putObject("capacity").set("storage", claim.asClaim().size());
+        spec.putObject("csi").put("driver", NAME).put("volumeHandle", nameFor(claim));
+        spec.set("claimRef", claim.objectReference());
+        for (String field : List.of("accessModes", "volumeMode", "volumeAttributesClassName")) {
+            copy(claim.spec().path(field), spec, field);
+        }
+        copy(storageClass.tree().path("reclaimPolicy"), spec, "persistentVolumeReclaimPolicy");
+        copy(storageClass.tree().path("mountOptions"), spec, "mountOptions");
+        storageClass.tree().path("allowedTopologies").forEach(topology -> allow(topology, spec));
+        return volume;
+    }
+
+    private static void copy(JsonNode value, ObjectNode spec, String field) {
+        if (!value.isMissingNode() && !"".equals(value.textValue())) {
+            spec.set(field, value);
+        }
+    }
+
+    private static void allow(JsonNode topology, ObjectNode spec) {
+        ArrayNode expressions =
+                spec.withArray("/nodeAffinity/required/nodeSelectorTerms")
+                        .addObject()
+                        .putArray("matchExpressions");
+        for (JsonNode label : topology.path("matchLabelExpressions")) {
+            expressions.addObject().put("operator", Operator.IN.text()).setAll((ObjectNode) label);
+        }
+    }
+
+    /// Creates the CSIDriver, and the StorageClass `standard` unless there is a default class.
+    private void install() {
+        ApiClient installer = context.administrator("system:simulated-driver-installer");
+        if (DefaultStorageClass.among(classes.all()).isEmpty()) {
+            installer.createIfAbsent(ApiKind.STORAGE_CLASS, standardClass());
+        }
+        // Without this object, kube-controller-manager would wait for volumes to be attached.
+        ObjectNode driver = CSI_DRIVER.newObject("", NAME);
+        driver.putObject("spec").put("attachRequired", false);
+        installer.createIfAbsent(CSI_DRIVER, driver);
+    }
+
+    private static ObjectNode standardClass() {
+        ObjectNode standard = ApiKind.STORAGE_CLASS.newObject("", CLASS_NAME);
+        standard.withObject("/metadata/annotations").put(DefaultStorageClass.ANNOTATION, "true");
+        return standard.put("provisioner", NAME)
+                .put("volumeBindingMode", VolumeBindingMode.WAIT_FOR_FIRST_CONSUMER.text())
+                .put("allowVolumeExpansion", true);
     }
 }

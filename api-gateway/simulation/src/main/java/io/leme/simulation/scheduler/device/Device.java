@@ -2,9 +2,9 @@ package io.leme.simulation.scheduler.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.placement.DeviceId;
 import io.leme.machinery.placement.NodeSelector;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -61,12 +61,8 @@ record Device(DeviceId id, KubeObject slice, JsonNode json) {
                 .forEachEntry((name, counter) ->
                         amounts.put(
                                 pool + " " + setName.asText() + " " + name,
-                                amount(counter.path("value"))));
+                                ApiFields.amount(counter.path("value"))));
         return amounts;
-    }
-
-    static BigDecimal amount(JsonNode quantity) {
-        return Quantity.amount(quantity.asText()).orElse(BigDecimal.ZERO);
     }
 
     /// The field for which the device can't be allocated here.

@@ -31,7 +31,7 @@ record DeviceObjects(Informer claims, Informer classes, Informer slices, Optiona
     /// Starts the informers; empty if the API does not serve their group.
     static Optional<DeviceObjects> follow(
             ControllerContext context, ApiClient client, DynamicResources.Listener listener) {
-        if (client.discover(CLASS.apiVersion(), CLASS.kind()).isEmpty()) {
+        if (client.discover(CLASS).isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -40,9 +40,7 @@ record DeviceObjects(Informer claims, Informer classes, Informer slices, Optiona
                                 DeviceClaims.CLAIM, change -> claimChanged(change, listener)),
                         context.follow(CLASS, _ -> listener.changed(Obstacle.DEVICE_CLASSES)),
                         context.follow(DeviceClaims.SLICE, _ -> listener.changed(Obstacle.DEVICES)),
-                        client.discover(
-                                        DeviceClaims.TAINT_RULE.apiVersion(),
-                                        DeviceClaims.TAINT_RULE.kind())
+                        client.discover(DeviceClaims.TAINT_RULE)
                                 .map(kind ->
                                         context.follow(
                                                 kind, _ -> listener.changed(Obstacle.DEVICES)))));

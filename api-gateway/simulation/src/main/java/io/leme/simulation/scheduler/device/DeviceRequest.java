@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.simulation.config.DeviceMatcher;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.scheduler.filter.Obstacle;
 import io.leme.simulation.scheduler.filter.UnschedulableException;
@@ -79,7 +80,7 @@ record DeviceRequest(KubeObject claim, String name, JsonNode json, KubeObject de
     private static boolean has(Device device, String capacity, JsonNode wanted) {
         JsonNode present = device.named("capacity", capacity).path("value");
         return !present.isMissingNode()
-                && Device.amount(present).compareTo(Device.amount(wanted)) >= 0;
+                && ApiFields.amount(present).compareTo(ApiFields.amount(wanted)) >= 0;
     }
 
     private static boolean matches(

@@ -150,10 +150,7 @@ public final class DynamicResources {
                     Optional.of(
                             "running PreBind plugin \"DynamicResources\": " + refused.getMessage());
         }
-        try {
-            context.awaitWrites();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!context.tryAwaitWrites()) {
             return;
         }
         reservations.release(next.plan());

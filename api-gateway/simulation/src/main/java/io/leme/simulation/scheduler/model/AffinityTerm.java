@@ -2,14 +2,15 @@ package io.leme.simulation.scheduler.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.Informer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// A term of the pod affinity or anti-affinity of a pod. The API server has already merged
 /// `matchLabelKeys` and `mismatchLabelKeys` into its selector.
@@ -53,27 +54,18 @@ public record AffinityTerm(
     }
 
     private static AffinityTerm of(KubeObject pod, JsonNode term, Kind kind, int weight) {
-        Optional<LabelSelector> namespaceSelector = selectorOf(term.path("namespaceSelector"));
-        Set<String> namespaces =
-                term.path("namespaces")
-                        .valueStream()
-                        .map(JsonNode::asText)
-                        .collect(Collectors.toUnmodifiableSet());
+        Optional<LabelSelector> namespaceSelector =
+                ApiFields.selector(term.path("namespaceSelector"));
+        Set<String> namespaces = Set.copyOf(TextList.of(term.path("namespaces")));
         return new AffinityTerm(
                 kind,
                 weight,
                 term.path("topologyKey").asText(),
-                selectorOf(term.path("labelSelector")),
+                ApiFields.selector(term.path("labelSelector")),
                 namespaces.isEmpty() && namespaceSelector.isEmpty()
                         ? Set.of(pod.namespace())
                         : namespaces,
                 namespaceSelector);
-    }
-
-    static Optional<LabelSelector> selectorOf(JsonNode selector) {
-        return selector.isObject()
-                ? Optional.of(LabelSelector.ofObject(selector))
-                : Optional.empty();
     }
 
     public boolean selects(PodFootprint pod, Informer allNamespaces) {

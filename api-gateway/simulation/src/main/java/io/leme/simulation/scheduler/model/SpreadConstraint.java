@@ -5,6 +5,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelRequirement;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.view.ApiEnum;
+import io.leme.simulation.informer.ApiFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,7 @@ public record SpreadConstraint(
                 constraint.path("maxSkew").asInt(1),
                 constraint.path("minDomains").asInt(1),
                 WhenUnsatisfiable.DO_NOT_SCHEDULE.is(constraint.path("whenUnsatisfiable")),
-                AffinityTerm.selectorOf(constraint.path("labelSelector"))
+                ApiFields.selector(constraint.path("labelSelector"))
                         .map(selector -> narrowed(selector, pod, constraint.path("matchLabelKeys")))
                         .map(selector -> selection(pod.namespace(), selector))
                         .orElse(PodSelection.NONE),

@@ -6,26 +6,25 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.VolumeBindingMode;
 import io.leme.simulation.scheduler.filter.NodeFilter;
+import io.leme.simulation.scheduler.filter.NodeRejection;
 import io.leme.simulation.scheduler.filter.Obstacle;
 import io.leme.simulation.scheduler.filter.UnschedulableException;
+import io.leme.simulation.scheduler.model.InlineDisk;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import io.leme.simulation.scheduler.model.PendingPod;
 import io.leme.simulation.scheduler.model.PodCensus;
+import io.leme.simulation.scheduler.model.PodFootprint;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The volumes of a pod, as they are during one attempt to schedule it.
-public final class PodVolumes {
-    private final List<NodeFilter> filters;
-    private final VolumeBindingFilter binding;
-
-    private PodVolumes(List<NodeFilter> filters, VolumeBindingFilter binding) {
-        this.filters = filters;
-        this.binding = binding;
-    }
+public record PodVolumes(List<NodeFilter> filters, VolumeBindingFilter binding) {
 
     /// @throws UnschedulableException if a claim is missing or not usable yet
     public static PodVolumes of(
@@ -57,10 +56,6 @@ public final class PodVolumes {
                         binding,
                         new VolumeZoneFilter(bound)),
                 binding);
-    }
-
-    public List<NodeFilter> filters() {
-        return filters;
     }
 
     /// @param node has passed the filters
@@ -125,5 +120,94 @@ public final class PodVolumes {
 
     private static UnschedulableException unusable(String reason) {
         return new UnschedulableException(Obstacle.CLAIMS, reason);
+    }
+
+    /// VolumeRestrictions: only one pod may use a `ReadWriteOncePod` claim, and pods on one node
+    /// may not share an inline disk that one of them writes.
+    static final class ExclusiveVolumeFilter implements NodeFilter {
+        private static final NodeRejection DISK_IN_USE =
+                NodeRejection.resolvable(Obstacle.VOLUMES, "node(s) had no available disk");
+        private static final NodeRejection CLAIM_IN_USE =
+                NodeRejection.resolvable(
+                        Obstacle.VOLUMES,
+                        "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod"
+                                + " access mode already in-use by another pod");
+
+        private final List<InlineDisk> disks;
+        private final Set<NamespacedName> exclusiveClaims = new HashSet<>();
+        private long otherUsers;
+
+        ExclusiveVolumeFilter(PodFootprint pod, List<KubeObject> claims, PodCensus census) {
+            this.disks = pod.disks();
+            for (KubeObject claim : claims) {
+                if (claim.asClaim().accessModes().contains("ReadWriteOncePod")) {
+                    exclusiveClaims.add(claim.key());
+                    otherUsers += census.usersOf(claim.key());
+                }
+            }
+        }
+
+        @Override
+        public @Nullable NodeRejection check(NodeInfo node) {
+            for (InlineDisk disk : disks) {
+                if (node.pods().stream()
+                        .flatMap(pod -> pod.disks().stream())
+                        .anyMatch(disk::conflictsWith)) {
+                    return DISK_IN_USE;
+                }
+            }
+            return otherUsers > 0 ? CLAIM_IN_USE : null;
+        }
+
+        @Override
+        public void suppose(PodFootprint other, NodeInfo node, int delta) {
+            otherUsers += delta * other.claims().stream().filter(exclusiveClaims::contains).count();
+        }
+    }
+
+    /// VolumeZone: a node must be in the zones and regions that the labels of the bound volumes
+    /// name. A node without any such label passes, because its cluster may have only one zone.
+    static final class VolumeZoneFilter implements NodeFilter {
+        private static final NodeRejection ELSEWHERE =
+                NodeRejection.unresolvable(
+                        Obstacle.VOLUMES, "node(s) had no available volume zone");
+        private static final String OLD_PREFIX = "failure-domain.beta.kubernetes.io/";
+        private static final String PREFIX = "topology.kubernetes.io/";
+        private static final List<String> KEYS =
+                List.of(
+                        PREFIX + "zone",
+                        PREFIX + "region",
+                        OLD_PREFIX + "zone",
+                        OLD_PREFIX + "region");
+
+        private final List<Location> locations = new ArrayList<>();
+
+        /// @param newKey the successor of a deprecated `key`, for nodes that lack `key`
+        private record Location(String key, String newKey, List<String> values) {
+            boolean contains(NodeInfo node) {
+                String value = node.label(key) == null ? node.label(newKey) : node.label(key);
+                return value != null && values.contains(value);
+            }
+        }
+
+        VolumeZoneFilter(List<KubeObject> boundVolumes) {
+            for (KubeObject volume : boundVolumes) {
+                for (String key : KEYS) {
+                    String joined = volume.label(key);
+                    if (joined != null && !joined.isEmpty()) {
+                        String newKey = key.replace(OLD_PREFIX, PREFIX);
+                        locations.add(new Location(key, newKey, List.of(joined.split("__"))));
+                    }
+                }
+            }
+        }
+
+        @Override
+        public @Nullable NodeRejection check(NodeInfo node) {
+            return locations.stream().allMatch(location -> location.contains(node))
+                            || KEYS.stream().allMatch(key -> node.label(key) == null)
+                    ? null
+                    : ELSEWHERE;
+        }
     }
 }

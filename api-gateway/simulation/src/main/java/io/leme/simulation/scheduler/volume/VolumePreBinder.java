@@ -124,6 +124,6 @@ public record VolumePreBinder(ApiClient client, StorageObjects storage) {
     }
 
     private static void annotate(ObjectNode object, String key, String value) {
-        object.withObjectProperty("metadata").withObjectProperty("annotations").put(key, value);
+        object.withObject("/metadata/annotations").put(key, value);
     }
 }

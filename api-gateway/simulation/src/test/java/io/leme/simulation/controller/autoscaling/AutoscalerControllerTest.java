@@ -274,7 +274,11 @@ class AutoscalerControllerTest extends ClusterFixture {
         running =
                 new ControllerContext(
                         new ControllerContext.Shared(
-                                transports, shared.informers(), clock, shared.random()),
+                                transports,
+                                shared.informers(),
+                                clock,
+                                shared.random(),
+                                shared.gateway()),
                         "kube-controller-manager");
         AutoscalerController.register(running);
         running.start();

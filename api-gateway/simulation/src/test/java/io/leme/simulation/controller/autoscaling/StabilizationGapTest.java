@@ -28,7 +28,11 @@ class StabilizationGapTest extends ClusterFixture {
         running =
                 new ControllerContext(
                         new ControllerContext.Shared(
-                                transports, shared.informers(), clock, shared.random()),
+                                transports,
+                                shared.informers(),
+                                clock,
+                                shared.random(),
+                                shared.gateway()),
                         "kube-controller-manager");
         AutoscalerController.register(running);
         running.start();

@@ -12,7 +12,6 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.review.Reviews;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
@@ -77,10 +76,9 @@ class CsrControllersTest extends ClusterFixture {
                                 InstantSource.system())
                         .resources());
         run(context -> {
-            ApiClient client = context.clientOf("certificate-controller");
-            CsrApprover.register(context, client);
-            CsrSigner.register(context, client, authority);
-            CsrCleaner.register(context, client);
+            CsrApprover.register(context);
+            CsrSigner.register(context, authority);
+            CsrCleaner.register(context);
         });
     }
 

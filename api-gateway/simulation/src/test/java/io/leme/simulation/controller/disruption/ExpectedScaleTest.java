@@ -36,7 +36,8 @@ class ExpectedScaleTest extends ClusterFixture {
     }
 
     private ExpectedScale scaleOfWidgets(String scale) {
-        return new ExpectedScale(run(_ -> {}), new ApiClient(new WidgetScale(yaml(scale))));
+        return new ExpectedScale(
+                run(_ -> {}).scalableWorkloads(), new ApiClient(new WidgetScale(yaml(scale))));
     }
 
     private static KubeObject podOf(String kind) {

@@ -87,7 +87,7 @@ class StandbyTest extends ClusterFixture {
     }
 
     private ControllerContext standBy() {
-        return run(context -> Standby.register(context, shared, "kube-scheduler", terms::add));
+        return run(context -> Standby.register(context, "kube-scheduler", terms::add));
     }
 
     private boolean isWorking() {
