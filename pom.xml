@@ -80,7 +80,6 @@
     <nimbus-jose.version>10.10</nimbus-jose.version>
     <!-- The newest whose gRPC sender, on the gRPC that is here anyway, is published. -->
     <opentelemetry.version>1.63.0</opentelemetry.version>
-    <picocli.version>4.7.7</picocli.version>
     <!-- The newest whose compiler is published. -->
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
@@ -303,11 +302,6 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>info.picocli</groupId>
-        <artifactId>picocli</artifactId>
-        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -87,7 +87,13 @@ final class ArgumentParser {
     }
 
     private Optional<FlagSpec> find(String name) {
-        return flags.containsKey(name) ? Optional.of(flags.get(name)) : undeclared.apply(name);
+        return flags.containsKey(name) || passesFlagsOn()
+                ? Optional.ofNullable(flags.get(name))
+                : undeclared.apply(name);
+    }
+
+    private boolean passesFlagsOn() {
+        return command.usage().contains("[-FLAG...]");
     }
 
     private void readSubcommand(String word) {
@@ -122,7 +128,7 @@ final class ArgumentParser {
             readValue(flag.get(), name, word.substring(parts[0].length()));
         } else if (hasOnlyShortFlags(parts[0])) {
             readShortFlags(word);
-        } else if (command.usage().contains("[-FLAG...]")) {
+        } else if (passesFlagsOn()) {
             operands.add(word);
         } else {
             List<String> known =

@@ -86,10 +86,10 @@ class CommandLineTest {
         int code =
                 CommandLine.run(
                         new CommandSpec("tool [-FLAG...]", "", ""),
-                        List.of("@" + file, "@@c", "@absent"),
+                        List.of("@" + file, "@@c", "@absent", "-V"),
                         line -> operands.addAll(line.operands()) ? 7 : 0);
         assertThat(code).isEqualTo(7);
-        assertThat(operands).containsExactly("a b", "-Dx=y", "@c", "@absent");
+        assertThat(operands).containsExactly("a b", "-Dx=y", "@c", "@absent", "-V");
     }
 
     private static CommandLine parse(String words) {
