@@ -17,7 +17,7 @@ record Availability(boolean available, String reason, String message) {
             new Availability(
                     true,
                     "Simulated",
-                    "the service has only simulated pods, so it counts as available"
+                    "only simulated pods are behind the service, so it counts as available"
                             + " without a check (see --strict-simulation)");
 
     static Availability missing(String reason, String message) {
