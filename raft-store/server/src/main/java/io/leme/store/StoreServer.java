@@ -51,7 +51,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -313,12 +312,13 @@ public final class StoreServer implements AutoCloseable {
     private void publish(
             MembershipTasks membership, Proposer proposer, RatisNode node, FormatUpgrade upgrade) {
         MemberSettings member = settings.member();
+        // The URLs are sorted, as in etcd.
         PublishMember self =
                 new PublishMember(
                         member.id(),
                         member.name(),
-                        texts(member.urls().peer()),
-                        ports.advertisedClientUrls());
+                        member.urls().peer().stream().map(URI::toString).sorted().toList(),
+                        ports.advertisedClientUrls().stream().sorted().toList());
         CompletableFuture<Void> published = membership.publish(proposer, self);
         var _ =
                 published
@@ -330,10 +330,6 @@ public final class StoreServer implements AutoCloseable {
                                     LOG.info("ready to serve client requests");
                                     ready.complete(null);
                                 });
-    }
-
-    private static List<String> texts(List<URI> urls) {
-        return urls.stream().map(URI::toString).toList();
     }
 
     /// Logs changes of the leader.

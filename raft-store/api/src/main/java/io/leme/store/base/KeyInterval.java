@@ -1,5 +1,6 @@
 package io.leme.store.base;
 
+import java.util.Arrays;
 import java.util.Optional;
 
 /// The keys `[from, end)` in etcd's notation: an empty `end` stands for the single key `from`, an
@@ -41,5 +42,18 @@ public record KeyInterval(Bytes from, Bytes end) {
             return Optional.empty();
         }
         return Optional.of(isSingle() ? from.successor() : end);
+    }
+
+    /// The keys with a prefix, as etcd's clients request them and as roles are granted them.
+    public static KeyInterval ofPrefix(Bytes prefix) {
+        for (int last = prefix.length() - 1; last >= 0; last--) {
+            if (prefix.at(last) != (byte) 0xff) {
+                byte[] end = Arrays.copyOf(prefix.unsafeArray(), last + 1);
+                end[last]++;
+                return new KeyInterval(prefix, Bytes.wrap(end));
+            }
+        }
+        // No key is empty, so the lowest one is a zero byte.
+        return new KeyInterval(prefix.isEmpty() ? prefix.successor() : prefix, OPEN_END);
     }
 }

@@ -66,10 +66,7 @@ public record SnapshotStatus(int hash, long revision, long totalKeys, long total
     /// Reads the whole state.
     static StateHash hash(Backend state) {
         var publisher = new SnapshotPublisher();
-        publisher.publish(
-                state.snapshot(),
-                StatePosition.of(state.get(Table.META, StatePosition.KEY)),
-                KeyCounter.of(state));
+        publisher.publish(state.snapshot(), StatePosition.read(state), KeyCounter.of(state));
         try (ReadView view = publisher.open()) {
             return view.stateHash();
         } finally {

@@ -12,7 +12,6 @@ import io.leme.store.ratis.peer.PeerChannels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -56,20 +55,16 @@ final class RatisMembership implements Membership {
 
     @Override
     public List<Peer> current() {
-        List<Peer> peers = new ArrayList<>();
         var configuration = server.division().getRaftConf();
-        addAll(peers, configuration.getCurrentPeers(), false);
-        addAll(peers, configuration.getCurrentPeers(RaftPeerRole.LISTENER), true);
-        return peers;
-    }
-
-    private static void addAll(List<Peer> peers, Collection<RaftPeer> more, boolean learner) {
-        for (RaftPeer peer : more) {
-            Address address = Address.parse(peer.getAddress());
-            peers.add(
-                    new Peer(
-                            PeerIds.member(peer.getId()), address.host(), address.port(), learner));
+        List<Peer> peers = new ArrayList<>();
+        for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
+            boolean learner = role == RaftPeerRole.LISTENER;
+            for (RaftPeer peer : configuration.getCurrentPeers(role)) {
+                Address at = Address.parse(peer.getAddress());
+                peers.add(new Peer(PeerIds.member(peer.getId()), at.host(), at.port(), learner));
+            }
         }
+        return peers;
     }
 
     @Override

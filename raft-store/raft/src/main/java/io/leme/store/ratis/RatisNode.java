@@ -9,7 +9,6 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
-import io.leme.store.consensus.PeerStats;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.Voter;
@@ -18,6 +17,7 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.LogDirectoryOwner;
 import io.leme.store.ratis.log.LogInspection;
+import io.leme.store.ratis.peer.PeerTraffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -144,7 +144,7 @@ public final class RatisNode implements AutoCloseable {
         assembly.needsCommitsAtOnce = condition;
     }
 
-    public PeerStats peerStats() {
+    public PeerTraffic peerStats() {
         return assembly.channels.traffic();
     }
 

@@ -9,8 +9,10 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.leme.common.top.TrafficMeter;
 import io.leme.store.base.BytePool;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.error.StoreError;
 import io.leme.store.rpc.ClientPort.MaintenanceServices;
 import io.leme.store.rpc.ClientPort.Services;
 import io.leme.store.rpc.call.AuthInterceptor;
@@ -41,13 +43,22 @@ import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.rpc.telemetry.SlowCallLog;
 import io.leme.store.rpc.telemetry.TracingInterceptor;
+import io.leme.store.rpc.top.ClusterTraffic;
 import io.leme.store.rpc.top.OriginForwarder;
+import io.leme.store.rpc.top.TopService;
+import io.leme.store.rpc.top.TrafficInterceptor;
 import io.leme.store.rpc.watch.WatchService;
+import io.leme.store.service.space.SpaceScans;
 import io.leme.store.telemetry.Metrics;
 import io.netty.channel.EventLoopGroup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -66,7 +77,11 @@ final class GrpcServices {
     private final Services services;
     private final PortEnvironment environment;
     private final OpenStreams streams;
-    private final TopWiring top;
+    private final TrafficMeter meter;
+
+    /// Has to be on each way to the services, before all that refuse calls.
+    private final TrafficInterceptor traffic;
+
     private final EventLoopReads eventLoopReads = new EventLoopReads();
     private final CurrentStages current = new CurrentStages();
 
@@ -79,7 +94,8 @@ final class GrpcServices {
         this.services = services;
         this.environment = environment;
         this.streams = streams;
-        this.top = new TopWiring(services, environment);
+        this.meter = new TrafficMeter(environment.ticker()::nanos, ThreadLocalRandom::current);
+        this.traffic = new TrafficInterceptor(meter, services.callers());
     }
 
     static int maxMessageBytes(StoreSettings settings) {
@@ -165,12 +181,7 @@ final class GrpcServices {
         MaintenanceServices maintenanceServices = services.maintenanceServices();
         return List.of(
                 new WatchService(
-                        services.watches(),
-                        services.callers(),
-                        headers,
-                        streams,
-                        timer,
-                        top.meter()),
+                        services.watches(), services.callers(), headers, streams, timer, meter),
                 new LeaseService(
                         services.leases(),
                         maintenanceServices.quota(),
@@ -186,7 +197,7 @@ final class GrpcServices {
                         services.callers(),
                         headers),
                 new AuthService(services.accounts(), services.callers(), headers),
-                top.service(headers),
+                top(headers),
                 new HealthStatusManager().getHealthService());
     }
 
@@ -196,7 +207,7 @@ final class GrpcServices {
         return LoopbackServer.open(
                 basic,
                 List.of(
-                        top.interceptor(),
+                        traffic,
                         new AuthInterceptor(services.callers(), CredentialsForwarder::commonName),
                         AuthorInterceptor.forForwardedCalls()),
                 maxMessageBytes(settings));
@@ -220,7 +231,7 @@ final class GrpcServices {
     /// identify users there, because the gateway is the client of these calls.
     LoopbackServer gatewayLoopback(List<ServerServiceDefinition> definitions) {
         List<ServerInterceptor> interceptors = new ArrayList<>();
-        interceptors.add(top.interceptor());
+        interceptors.add(traffic);
         interceptors.add(new LearnerInterceptor(services.members()));
         interceptors.add(
                 new AuthInterceptor(services.callers(), (call, metadata) -> Optional.empty()));
@@ -284,7 +295,7 @@ final class GrpcServices {
         List<ServerInterceptor> all = new ArrayList<>();
         all.add(new LearnerInterceptor(services.members()));
         all.add(new RequireLeaderInterceptor(environment.leadership()));
-        all.add(top.interceptor());
+        all.add(traffic);
         all.add(metrics);
         if (settings.member().telemetry().measuresCalls()) {
             all.add(
@@ -301,5 +312,45 @@ final class GrpcServices {
 
     private static List<ServiceDescriptor> descriptors(List<ServerServiceDefinition> definitions) {
         return definitions.stream().map(ServerServiceDefinition::getServiceDescriptor).toList();
+    }
+
+    private BindableService top(ResponseHeaderFactory headers) {
+        return new TopService(
+                new ClusterTraffic(
+                        meter, environment.peers(), this::otherMembers, environment.reads()),
+                new SpaceScans(
+                        environment.views(),
+                        this::runAfter,
+                        environment.ticker(),
+                        environment.clock()),
+                services.callers(),
+                headers);
+    }
+
+    private List<Long> otherMembers() {
+        long self = environment.leadership().self();
+        return services.members().ids().stream().filter(id -> id != self).toList();
+    }
+
+    private CompletableFuture<?> runAfter(Duration rest, Runnable step) {
+        CompletableFuture<Void> rested = new CompletableFuture<>();
+        try {
+            var _ =
+                    environment
+                            .timers()
+                            .schedule(
+                                    () -> rested.complete(null),
+                                    rest.toNanos(),
+                                    TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException stopping) {
+            return StoreError.STOPPED.failedFuture();
+        }
+        return rested.thenCompose(_ ->
+                environment
+                        .reads()
+                        .submit(() -> {
+                            step.run();
+                            return true;
+                        }));
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.store.rpc;
 
+import static io.leme.store.rpc.convert.ResponseConverter.byteString;
+
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptors;
@@ -50,8 +52,8 @@ public final class RemoteTargetStore implements TargetStore, AutoCloseable {
     public List<VersionedKeyValue> firstKeys(KeyInterval range) throws IOException {
         var request =
                 RangeRequest.newBuilder()
-                        .setKey(wire(range.from()))
-                        .setRangeEnd(wire(range.end()))
+                        .setKey(byteString(range.from()))
+                        .setRangeEnd(byteString(range.end()))
                         .setLimit(pageKeys);
         try {
             return call(KVGrpc.getRangeMethod(), request.build()).getKvsList().stream()
@@ -128,7 +130,7 @@ public final class RemoteTargetStore implements TargetStore, AutoCloseable {
     }
 
     private static TxnRequest guarded(GuardedWrite write) {
-        ByteString key = wire(write.key());
+        ByteString key = byteString(write.key());
         var txn = TxnRequest.newBuilder();
         txn.addCompareBuilder()
                 .setKey(key)
@@ -139,7 +141,7 @@ public final class RemoteTargetStore implements TargetStore, AutoCloseable {
             txn.addSuccessBuilder()
                     .getRequestPutBuilder()
                     .setKey(key)
-                    .setValue(wire(write.value().get()))
+                    .setValue(byteString(write.value().get()))
                     .setLease(write.lease());
         } else {
             txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(key);
@@ -189,10 +191,6 @@ public final class RemoteTargetStore implements TargetStore, AutoCloseable {
 
     private static boolean is(StatusRuntimeException refused, Status.Code code) {
         return refused.getStatus().getCode() == code;
-    }
-
-    private static ByteString wire(Bytes bytes) {
-        return ByteString.copyFrom(bytes.unsafeArray());
     }
 
     @Override

@@ -15,7 +15,6 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.StateFormat;
-import io.leme.store.storage.Table;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.space.DiskMargins;
@@ -132,7 +131,7 @@ final class ArchivedMember implements ArchiveSource {
         try {
             LogPosition position = state.checkpoint(directory);
             try (Backend copy = RocksBackend.open(directory)) {
-                StatePosition reached = StatePosition.of(copy.get(Table.META, StatePosition.KEY));
+                StatePosition reached = StatePosition.read(copy);
                 return new StateCopy(position, reached.revision(), reached.timeMillis(), directory);
             }
         } catch (RuntimeException failure) {

@@ -5,11 +5,11 @@ import io.leme.store.base.Ticker;
 import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.config.StoreSettings;
-import io.leme.store.consensus.PeerStats;
 import io.leme.store.consensus.Voter;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.config.RatisSettings.Address;
+import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.PortEnvironment;
 import io.leme.store.service.BoundedExecutor;
@@ -145,7 +145,7 @@ public final class MemberPorts {
 
     /// Logs the members that this one has heard from, in etcd's words, because the start script of
     /// bitnami's image waits for them.
-    public static void logConnections(PeerStats stats) {
+    public static void logConnections(PeerTraffic stats) {
         stats.peers()
                 .forEach((id, counters) -> {
                     if (counters.receivedBytes() > 0) {

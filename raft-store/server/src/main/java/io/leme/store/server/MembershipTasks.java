@@ -1,5 +1,7 @@
 package io.leme.store.server;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.leme.store.apply.Applier;
 import io.leme.store.command.PublishMember;
 import io.leme.store.config.ClusterSettings.MemberAddress;
@@ -40,6 +42,7 @@ import org.slf4j.LoggerFactory;
 public final class MembershipTasks {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipTasks.class);
     private static final Duration CHECK = Duration.ofMillis(200);
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
     private static final Duration EXCHANGE = Duration.ofSeconds(1);
 
     private final RatisNode node;
@@ -139,12 +142,32 @@ public final class MembershipTasks {
         Voter voter = node.voter();
         return firstStart
                 .known()
-                .thenCompose(_ ->
-                        new MemberPublisher(afterRefill(proposer), threads.timers).publish(self))
+                .thenCompose(_ -> proposeUntilApplied(afterRefill(proposer), self))
                 .thenCompose(_ ->
                         voter.history() == Voter.History.LOST
                                 ? CompletableFuture.runAsync(() -> refilled(voter), threads.disks)
                                 : CompletableFuture.completedFuture(null));
+    }
+
+    /// Retries, because it needs a quorum.
+    private CompletableFuture<Void> proposeUntilApplied(Proposer proposer, PublishMember self) {
+        var applied = new CompletableFuture<Void>();
+        propose(proposer, self, applied);
+        return applied;
+    }
+
+    private void propose(Proposer proposer, PublishMember self, CompletableFuture<Void> applied) {
+        Runnable retry = () -> propose(proposer, self, applied);
+        var proposed = proposer.propose(self);
+        var _ =
+                proposed.whenComplete((_, failure) -> {
+                    if (failure == null) {
+                        applied.complete(null);
+                    } else if (!threads.timers.isShutdown()) {
+                        long millis = RETRY_PAUSE.toMillis();
+                        var _ = threads.timers.schedule(retry, millis, MILLISECONDS);
+                    }
+                });
     }
 
     /// A member that lost its data proposes only when it has caught up. Otherwise its entry could

@@ -162,8 +162,9 @@ public final class ServiceFactory {
                 state::members,
                 node.readIndex(),
                 asCaller::bound,
-                new Members.PeerAccess(
-                        node.leadership(), node.peerCalls(), node.membership()::progress));
+                node.leadership(),
+                node.peerCalls(),
+                node.membership()::progress);
     }
 
     private ClientPort.MaintenanceServices maintenance(

@@ -388,7 +388,7 @@ public final class Applier
     }
 
     private static StatePosition positionOf(Backend backend) {
-        return StatePosition.of(backend.get(Table.META, StatePosition.KEY));
+        return StatePosition.read(backend);
     }
 
     private static LogPosition logPosition(StatePosition position) {

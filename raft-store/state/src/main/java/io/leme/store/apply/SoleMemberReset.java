@@ -5,7 +5,6 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
-import io.leme.store.storage.Table;
 import java.util.Set;
 
 /// Makes one member the only one in a state that is not open, and removes all others for good
@@ -31,9 +30,7 @@ public record SoleMemberReset(MemberRecord self, Set<Long> founders) {
         MemberTable.keepOnly(rows, self, founders);
         TimelineRow.clear(rows);
         rows.seal();
-        StatePosition.of(backend.get(Table.META, StatePosition.KEY))
-                .at(entry.index(), entry.term())
-                .writeTo(batch);
+        StatePosition.read(backend).at(entry.index(), entry.term()).writeTo(batch);
         backend.write(batch);
         backend.flush();
         return MemberTable.read(backend);

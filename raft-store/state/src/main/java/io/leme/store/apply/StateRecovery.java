@@ -4,7 +4,6 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StateFormat;
-import io.leme.store.storage.Table;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.files.StateDirectory;
 import java.nio.file.Path;
@@ -43,7 +42,7 @@ final class StateRecovery {
     static long appliedIn(Path state, BackendFactory backends) {
         try (Backend opened = backends.open(state)) {
             StateFormat.check(opened);
-            return StatePosition.of(opened.get(Table.META, StatePosition.KEY)).appliedIndex();
+            return StatePosition.read(opened).appliedIndex();
         }
     }
 }

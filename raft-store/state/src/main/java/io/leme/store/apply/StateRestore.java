@@ -5,7 +5,6 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
-import io.leme.store.storage.Table;
 
 /// Turns a state from a snapshot or from another store into the initial state of a new cluster.
 ///
@@ -33,7 +32,7 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
     /// Changes the state and makes it durable. Users, leases, keys and alarms are kept; members are
     /// removed.
     public void run(Backend backend) {
-        StatePosition before = StatePosition.of(backend.get(Table.META, StatePosition.KEY));
+        StatePosition before = StatePosition.read(backend);
         long revision = Math.addExact(before.revision(), revisionBump);
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);

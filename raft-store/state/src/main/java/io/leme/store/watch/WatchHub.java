@@ -301,7 +301,7 @@ public final class WatchHub implements AutoCloseable {
         for (RevisionEvents revision : revisions) {
             if (revision.revision() > delivered) {
                 match(
-                        needsPreviousValues() ? PreviousValues.addedTo(revision, views) : revision,
+                        needsPreviousValues() ? withPreviousValues(revision, views) : revision,
                         touched);
                 delivered = revision.revision();
             }
@@ -429,6 +429,23 @@ public final class WatchHub implements AutoCloseable {
         } else {
             counters.unsynced.decrementAndGet();
             history.remove(watcher);
+        }
+    }
+
+    /// Large previous values are read only while a watcher wants them. The first such watcher may
+    /// still get revisions that were applied just before it came.
+    ///
+    /// The same events, read again if they lack previous values. As in etcd, they go without those
+    /// that are compacted by now.
+    private static RevisionEvents withPreviousValues(RevisionEvents events, ReadViewSource views) {
+        if (!events.lacksPrevious()) {
+            return events;
+        }
+        long revision = events.revision();
+        try (ReadView view = views.open()) {
+            return revision <= view.compactRevision()
+                    ? events
+                    : view.history(_ -> true, revision, revision, 1, true).revisions().getFirst();
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.store.offline.bolt;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static io.leme.store.offline.bolt.Page.INT;
+import static io.leme.store.offline.bolt.Page.LONG;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -20,11 +21,6 @@ record Meta(int pageSize, long root, long transaction) {
     private static final long FNV_PRIME = 0x100000001b3L;
     private static final int MIN_PAGE_SIZE = 1024;
     private static final int PAGE_SIZES = 15;
-
-    private static final ValueLayout.OfInt INT =
-            ValueLayout.JAVA_INT_UNALIGNED.withOrder(LITTLE_ENDIAN);
-    private static final ValueLayout.OfLong LONG =
-            ValueLayout.JAVA_LONG_UNALIGNED.withOrder(LITTLE_ENDIAN);
 
     /// Finds the newest valid meta page. The position of the second one depends on the page size,
     /// which the first one tells only if it is valid. So all possible page sizes are tried.

@@ -19,7 +19,6 @@ import io.leme.store.offline.bolt.BoltWriter;
 import io.leme.store.offline.bolt.BoltWriter.Row;
 import io.leme.store.offline.bolt.BoltWriter.Rows;
 import io.leme.store.storage.Reader;
-import io.leme.store.storage.Table;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +38,7 @@ public final class EtcdExport {
     ///
     /// @param state must stay open and unchanged until the file is written
     public static BoltWriter of(Reader state) {
-        StatePosition position = StatePosition.of(state.get(Table.META, StatePosition.KEY));
+        StatePosition position = StatePosition.read(state);
         AuthState auth = AuthTable.read(state);
         Map<String, Rows> buckets = new HashMap<>();
         buckets.put(EtcdDatabase.KEYS, keys(new KeyBucketScan(state, position)));

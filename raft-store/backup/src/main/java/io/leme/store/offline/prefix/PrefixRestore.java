@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -73,7 +72,7 @@ public final class PrefixRestore {
     ///
     /// @param listener gets each key of either, in order
     public void plan(PlanListener listener) throws IOException {
-        KeyInterval range = range(request.prefix());
+        KeyInterval range = KeyInterval.ofPrefix(request.prefix());
         var live = new LiveKeys(target, range);
         try (Cursor old = state.cursor(Table.LIVE, range.from(), range.upperBound().orElse(null));
                 var steps =
@@ -201,20 +200,8 @@ public final class PrefixRestore {
         batch.clear();
     }
 
-    /// As etcd's clients make it. No key is empty.
-    private static KeyInterval range(Bytes prefix) {
-        byte[] end = prefix.toArray();
-        for (int i = end.length - 1; i >= 0; i--) {
-            if (++end[i] != 0) {
-                return new KeyInterval(prefix, Bytes.wrap(Arrays.copyOf(end, i + 1)));
-            }
-        }
-        return new KeyInterval(
-                prefix.isEmpty() ? prefix.successor() : prefix, KeyInterval.OPEN_END);
-    }
-
-    /// The keys of a range in the running store, in order, read a page at a time. Each page is of the
-    /// store's latest revision, so a compaction can't end a long comparison.
+    /// The keys of a range in the running store, in order, read a page at a time. Each page is of
+    /// the store's latest revision, so a compaction can't end a long comparison.
     static final class LiveKeys {
         private final TargetStore store;
         private final Deque<VersionedKeyValue> page = new ArrayDeque<>();

@@ -3,8 +3,8 @@ package io.leme.store.ratis.append;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Membership.Peer;
-import io.leme.store.ratis.peer.DescribeClusterCall;
 import io.leme.store.ratis.peer.PeerChannels;
+import io.leme.store.ratis.peer.PeerProtocol;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -59,8 +59,7 @@ public final class LargeEntryCheck {
     private CompletableFuture<Boolean> isOlder(long member) {
         return answers(member, KIND)
                 .thenCombine(
-                        answers(member, DescribeClusterCall.kind()),
-                        (large, other) -> other && !large)
+                        answers(member, PeerProtocol.DESCRIBE), (large, other) -> other && !large)
                 .thenApply(older -> {
                     if (older) {
                         warn(member);

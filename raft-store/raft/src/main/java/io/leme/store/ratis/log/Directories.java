@@ -39,4 +39,14 @@ public final class Directories {
             channel.force(true);
         }
     }
+
+    /// None if it is no directory.
+    static List<Path> children(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
 }

@@ -5,13 +5,11 @@ import io.leme.store.consensus.StoredEntry;
 import io.leme.store.ratis.config.PeerIds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
@@ -39,7 +37,7 @@ public final class LogReader {
     /// @throws UnusableLogException when it has no segments, or those of several clusters
     public static LogReader open(Path directory) throws IOException {
         List<List<Segment>> logs = new ArrayList<>();
-        for (Path group : children(directory)) {
+        for (Path group : Directories.children(directory)) {
             logs.add(Segment.in(group.resolve("current")));
         }
         logs.removeIf(List::isEmpty);
@@ -50,15 +48,6 @@ public final class LogReader {
             throw new UnusableLogException(directory + " has the logs of several clusters");
         }
         return new LogReader(logs.getFirst());
-    }
-
-    private static List<Path> children(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        }
     }
 
     /// The index with which the log begins. Earlier entries were deleted, or never received.

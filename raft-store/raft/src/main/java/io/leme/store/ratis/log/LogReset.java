@@ -13,7 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -126,15 +125,11 @@ public final class LogReset {
     }
 
     private List<LogSegmentPath> segments() throws IOException {
-        if (!Files.isDirectory(settings.segments())) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(settings.segments())) {
-            return files.map(LogSegmentPath::matchLogSegment)
-                    .filter(Objects::nonNull)
-                    .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
-                    .toList();
-        }
+        return Directories.children(settings.segments()).stream()
+                .map(LogSegmentPath::matchLogSegment)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
+                .toList();
     }
 
     /// Opens Ratis' files of term and vote, and creates them for a member that has never run.

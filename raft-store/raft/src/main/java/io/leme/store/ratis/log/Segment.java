@@ -1,7 +1,6 @@
 package io.leme.store.ratis.log;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -18,14 +17,10 @@ record Segment(Path file, long first, OptionalLong last) {
 
     /// The segments in a directory, which need not exist, in the order of their entries.
     static List<Segment> in(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.flatMap(Segment::of)
-                    .sorted(Comparator.comparingLong(Segment::first))
-                    .toList();
-        }
+        return Directories.children(directory).stream()
+                .flatMap(Segment::of)
+                .sorted(Comparator.comparingLong(Segment::first))
+                .toList();
     }
 
     /// The name of this segment when it is closed with entry `index`.

@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class DescribeClusterCall {
     private DescribeClusterCall() {}
 
-    /// The reply of the member's handler for [#kind].
+    /// The reply of the member's handler for [PeerProtocol#DESCRIBE].
     ///
     /// @throws IOException when there is none
     public static byte[] send(
@@ -46,10 +46,5 @@ public final class DescribeClusterCall {
             }
             throw new IOException("no answer from " + member + ": " + reason.getMessage(), failure);
         }
-    }
-
-    /// The kind of the call, for its handler.
-    public static byte kind() {
-        return PeerProtocol.DESCRIBE;
     }
 }

@@ -32,7 +32,7 @@ public final class PeerProtocol {
 
     /// Asks for the members of the cluster. The only call that may come with cluster id 0, from a
     /// member that doesn't know its cluster yet.
-    static final byte DESCRIBE = 18;
+    public static final byte DESCRIBE = 18;
 
     /// The kind of checkpoint requests and notices, which their method identifies.
     static final byte NO_KIND = 0;

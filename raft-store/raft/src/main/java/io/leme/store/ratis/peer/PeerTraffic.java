@@ -1,7 +1,6 @@
 package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.PeerCounters;
-import io.leme.store.consensus.PeerStats;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +13,7 @@ import java.util.concurrent.atomic.LongAdder;
 /// are not counted.
 ///
 /// Threads: any.
-public final class PeerTraffic implements PeerStats {
+public final class PeerTraffic {
     private final Map<Long, PeerCounters> peers = new ConcurrentHashMap<>();
     private final LongAdder failedHeartbeats = new LongAdder();
 
@@ -32,12 +31,13 @@ public final class PeerTraffic implements PeerStats {
         failedHeartbeats.increment();
     }
 
-    @Override
+    /// Counters by member id, of all members whose addresses were known since the start.
     public Map<Long, PeerCounters> peers() {
         return Map.copyOf(peers);
     }
 
-    @Override
+    /// Heartbeats that this member sent as leader to followers without a reply for an election
+    /// timeout.
     public long failedHeartbeats() {
         return failedHeartbeats.sum();
     }

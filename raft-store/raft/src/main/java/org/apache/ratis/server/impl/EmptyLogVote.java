@@ -3,7 +3,6 @@ package org.apache.ratis.server.impl;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 /// Lets the vote of a member with an empty log count, and has a member that may have lost its log
@@ -25,15 +24,7 @@ public final class EmptyLogVote {
         if (((ElectionTimers) server.getRole()).takesPart()) {
             return Optional.empty();
         }
-        return Optional.of(
-                ServerProtoUtils.toRequestVoteReplyProto(
-                        RaftPeerId.valueOf(request.getServerRequest().getRequestorId()),
-                        server.getMemberId(),
-                        false,
-                        server.getState().getCurrentTerm(),
-                        false,
-                        server.getState().getLastEntry(),
-                        request.getServerRequest().getCallId()));
+        return Optional.of(LearnerVote.replyTo(server, request, false));
     }
 
     /// The reply in the form in which the candidate counts it.

@@ -1,12 +1,10 @@
 package org.apache.ratis.server.impl;
 
-import java.util.List;
-import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ForwardingExecutorService;
 
 /// Runs continuations of completed futures on the thread that completes them, and all other tasks
 /// on Ratis' own threads.
@@ -14,7 +12,7 @@ import org.apache.ratis.server.RaftServer;
 /// Ratis 3.3.0 wakes a thread for every reply of a follower. These replies are the continuations
 /// here: for entries that are on disk, and for heartbeats. They are short, and the leader waits for
 /// them. The other tasks are calls that wait for other members.
-public final class InlineReplyExecutor extends AbstractExecutorService {
+public final class InlineReplyExecutor extends ForwardingExecutorService {
     private static final Class<?> CONTINUATION = continuationClass();
 
     private final ExecutorService others;
@@ -49,27 +47,7 @@ public final class InlineReplyExecutor extends AbstractExecutorService {
     }
 
     @Override
-    public void shutdown() {
-        others.shutdown();
-    }
-
-    @Override
-    public List<Runnable> shutdownNow() {
-        return others.shutdownNow();
-    }
-
-    @Override
-    public boolean isShutdown() {
-        return others.isShutdown();
-    }
-
-    @Override
-    public boolean isTerminated() {
-        return others.isTerminated();
-    }
-
-    @Override
-    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        return others.awaitTermination(timeout, unit);
+    protected ExecutorService delegate() {
+        return others;
     }
 }

@@ -29,15 +29,7 @@ public final class LeaderPreVote {
                 || !server.getRaftConf().containsInConf(candidate)) {
             return Optional.empty();
         }
-        ServerState state = server.getState();
-        return Optional.of(
-                ServerProtoUtils.toRequestVoteReplyProto(
-                        candidate,
-                        server.getMemberId(),
-                        false,
-                        state.getCurrentTerm(),
-                        false,
-                        state.getLastEntry(),
-                        request.getServerRequest().getCallId()));
+
+        return Optional.of(LearnerVote.replyTo(server, request, false));
     }
 }

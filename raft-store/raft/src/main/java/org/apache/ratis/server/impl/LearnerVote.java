@@ -98,8 +98,14 @@ public final class LearnerVote {
                 state.persistMetadata();
             }
         }
+        return replyTo(server, request, granted);
+    }
+
+    static RequestVoteReplyProto replyTo(
+            RaftServerImpl server, RequestVoteRequestProto request, boolean granted) {
+        ServerState state = server.getState();
         return ServerProtoUtils.toRequestVoteReplyProto(
-                candidate,
+                RaftPeerId.valueOf(request.getServerRequest().getRequestorId()),
                 server.getMemberId(),
                 granted,
                 state.getCurrentTerm(),

@@ -2,9 +2,12 @@ package io.leme.store.rpc.call;
 
 import io.grpc.Context;
 import io.grpc.Metadata;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// The credentials of a call: a token in its metadata, or the common name in the client's
 /// certificate. They travel in the gRPC context of the call. While authentication is off they are
@@ -50,5 +53,15 @@ public record CallerCredentials(Optional<String> token, Optional<String> commonN
         }
         CallerCredentials credentials = current();
         return callers.find(credentials.token, credentials.commonName);
+    }
+
+    /// Starts a request for the caller of the current call. A refusal fails the result.
+    public static <T> CompletableFuture<T> asCaller(
+            CallerAuthenticator callers, Function<Caller, CompletableFuture<T>> request) {
+        try {
+            return request.apply(caller(callers));
+        } catch (StoreErrorException refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
     }
 }

@@ -1,15 +1,15 @@
 package io.leme.store.rpc.history;
 
+import static io.leme.store.rpc.call.CallerCredentials.asCaller;
+
 import io.grpc.Context;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.base.BytePool;
 import io.leme.store.command.Range;
-import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ChangeQuery;
 import io.leme.store.mvcc.ChangeScan;
 import io.leme.store.mvcc.ReadView;
-import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.telemetry.CurrentStages;
@@ -91,17 +91,7 @@ public final class HistoryService extends HistoryGrpc.HistoryImplBase {
 
     private <RespT> void read(
             StreamObserver<RespT> observer, BiFunction<Caller, ReadView, RespT> reader) {
-        Caller caller;
-        try {
-            caller = CallerCredentials.caller(callers);
-        } catch (StoreErrorException refused) {
-            observer.onError(Responder.error(refused));
-            return;
-        }
-        Responder.send(
-                keyValues.read(view -> reader.apply(caller, view)),
-                Function.identity(),
-                observer,
-                current);
+        var read = asCaller(callers, caller -> keyValues.read(view -> reader.apply(caller, view)));
+        Responder.send(read, Function.identity(), observer, current);
     }
 }

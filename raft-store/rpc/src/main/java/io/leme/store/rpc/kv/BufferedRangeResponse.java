@@ -2,9 +2,10 @@ package io.leme.store.rpc.kv;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
+import io.grpc.Drainable;
+import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
-import io.leme.store.rpc.convert.EncodedMessage;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RangeStreamResponse;
 import java.io.ByteArrayInputStream;
@@ -13,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
+import org.jspecify.annotations.Nullable;
 
 /// A RangeResponse whose keys and values are encoded already.
 ///
@@ -68,14 +70,16 @@ record BufferedRangeResponse(RangeResponse rest, EncodedKeyValues keys) {
         }
     }
 
-    /// An encoded response to a range: its other fields, then the keys. Returns the memory of the keys
-    /// when it is closed, which gRPC does with every message that it was to send.
-    static final class EncodedRangeResponse extends EncodedMessage {
+    /// An encoded response to a range: its other fields, then the keys. Returns the memory of the
+    /// keys when it is closed, which gRPC does with every message that it was to send.
+    static final class EncodedRangeResponse extends InputStream implements Drainable, KnownLength {
         private final byte[] head;
         private final EncodedKeyValues keys;
+        private final int length;
+        private @Nullable InputStream stream;
 
         EncodedRangeResponse(byte[] head, EncodedKeyValues keys) {
-            super(Math.addExact(head.length, Math.toIntExact(keys.bytes())));
+            this.length = Math.addExact(head.length, Math.toIntExact(keys.bytes()));
             this.head = head;
             this.keys = keys;
         }
@@ -84,12 +88,30 @@ record BufferedRangeResponse(RangeResponse rest, EncodedKeyValues keys) {
         public int drainTo(OutputStream target) throws IOException {
             target.write(head);
             keys.writeTo(target);
-            return length();
+            return length;
         }
 
         @Override
-        protected InputStream toStream() {
-            return new SequenceInputStream(new ByteArrayInputStream(head), keys.toStream());
+        public int available() throws IOException {
+            return stream == null ? length : stream.available();
+        }
+
+        @Override
+        public int read() throws IOException {
+            return stream().read();
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int count) throws IOException {
+            return stream().read(target, offset, count);
+        }
+
+        /// Only the in-process transport reads the message; gRPC drains it without this copy.
+        private InputStream stream() {
+            if (stream == null) {
+                stream = new SequenceInputStream(new ByteArrayInputStream(head), keys.toStream());
+            }
+            return stream;
         }
 
         @Override

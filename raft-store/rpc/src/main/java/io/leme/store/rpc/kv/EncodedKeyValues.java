@@ -44,14 +44,8 @@ final class EncodedKeyValues extends KeyValueEncoder {
     }
 
     @Override
-    public void take(
-            Bytes key,
-            ByteBuffer value,
-            long createRevision,
-            long modRevision,
-            long version,
-            long lease) {
-        super.take(key, value, createRevision, modRevision, version, lease);
+    public void take(Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
+        super.take(key, value, create, mod, version, lease);
         lastKey = key;
         count++;
     }

@@ -28,15 +28,9 @@ final class MeteredKeys implements KeySink {
     }
 
     @Override
-    public void take(
-            Bytes key,
-            ByteBuffer value,
-            long createRevision,
-            long modRevision,
-            long version,
-            long lease) {
+    public void take(Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
         reserve(key, value.remaining());
-        target.take(key, value, createRevision, modRevision, version, lease);
+        target.take(key, value, create, mod, version, lease);
     }
 
     @Override

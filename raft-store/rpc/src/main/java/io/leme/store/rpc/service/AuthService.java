@@ -1,5 +1,7 @@
 package io.leme.store.rpc.service;
 
+import static io.leme.store.rpc.call.CallerCredentials.asCaller;
+
 import io.grpc.stub.StreamObserver;
 import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthUser;
@@ -9,7 +11,6 @@ import io.leme.store.command.Permission.Kind;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.convert.ResponseConverter;
@@ -275,21 +276,20 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
             Function<ResponseHeader, RespT> toResponse,
             StreamObserver<RespT> observer) {
         String hash;
-        Caller caller;
+
         try {
             hash =
                     new String(
                             Base64.getDecoder().decode(password.isEmpty() ? hashed : ""),
                             StandardCharsets.UTF_8);
-            caller = CallerCredentials.caller(callers);
+
         } catch (IllegalArgumentException malformed) {
             observer.onError(Responder.error(new StoreErrorException(StoreError.AUTH_FAILED)));
             return;
-        } catch (StoreErrorException refused) {
-            observer.onError(Responder.error(refused));
-            return;
         }
-        send(accounts.changeWithPassword(caller, password, hash, change), toResponse, observer);
+        var changed =
+                asCaller(callers, by -> accounts.changeWithPassword(by, password, hash, change));
+        send(changed, toResponse, observer);
     }
 
     private <RespT> void send(
@@ -303,11 +303,7 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
             StreamObserver<RespT> observer,
             Function<Caller, CompletableFuture<T>> query,
             Function<T, RespT> toResponse) {
-        try {
-            Responder.send(query.apply(CallerCredentials.caller(callers)), toResponse, observer);
-        } catch (StoreErrorException refused) {
-            observer.onError(Responder.error(refused));
-        }
+        Responder.send(asCaller(callers, query), toResponse, observer);
     }
 
     private AuthUserGetResponse user(AuthUser user) {

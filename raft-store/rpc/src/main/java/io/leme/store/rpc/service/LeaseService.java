@@ -1,16 +1,16 @@
 package io.leme.store.rpc.service;
 
+import static io.leme.store.rpc.call.CallerCredentials.asCaller;
+
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.OpenStreams;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.QuotaCost;
 import io.leme.store.rpc.convert.ResponseConverter;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
-import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.LeaseOperations;
 import io.leme.store.service.maintenance.SpaceQuota;
@@ -27,7 +27,6 @@ import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveResponse;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /// etcd's Lease service.
 public final class LeaseService extends LeaseGrpc.LeaseImplBase {
@@ -82,14 +81,16 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     /// The caller is identified for each request, as in etcd, because a stream may outlive a login.
     private CompletableFuture<Long> renew(long lease) {
-        return asCaller(caller -> leases.keepAlive(lease, caller));
+        return asCaller(callers, caller -> leases.keepAlive(lease, caller));
     }
 
     @Override
     public void leaseTimeToLive(
             LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> observer) {
         Responder.send(
-                asCaller(caller -> leases.timeToLive(request.getID(), request.getKeys(), caller)),
+                asCaller(
+                        callers,
+                        caller -> leases.timeToLive(request.getID(), request.getKeys(), caller)),
                 state -> {
                     LeaseTimeToLiveResponse.Builder response =
                             LeaseTimeToLiveResponse.newBuilder()
@@ -108,7 +109,7 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
     public void leaseLeases(
             LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> observer) {
         Responder.send(
-                asCaller(leases::ids),
+                asCaller(callers, leases::ids),
                 ids -> {
                     LeaseLeasesResponse.Builder response =
                             LeaseLeasesResponse.newBuilder().setHeader(headers.current());
@@ -130,13 +131,5 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
     private LeaseRevokeResponse revoked(Result result) {
         long revision = ((Result.LeaseRevoked) result).revision();
         return LeaseRevokeResponse.newBuilder().setHeader(headers.at(revision)).build();
-    }
-
-    private <T> CompletableFuture<T> asCaller(Function<Caller, CompletableFuture<T>> request) {
-        try {
-            return request.apply(CallerCredentials.caller(callers));
-        } catch (StoreErrorException refused) {
-            return CompletableFuture.failedFuture(refused);
-        }
     }
 }

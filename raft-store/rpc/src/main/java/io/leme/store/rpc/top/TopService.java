@@ -7,6 +7,7 @@ import io.leme.common.top.RowLimit;
 import io.leme.common.top.SpaceUsage;
 import io.leme.common.top.Traffic;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Range;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -15,7 +16,6 @@ import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
-import io.leme.store.service.space.Prefixes;
 import io.leme.store.service.space.SpaceScans;
 import io.leme.wire.top.TopGrpc;
 import io.leme.wire.top.TopOrder;
@@ -97,7 +97,8 @@ public final class TopService extends TopGrpc.TopImplBase {
     static boolean mayRead(Caller caller, String row) {
         String prefix = row.startsWith(CallLoad.KEYLESS) ? "" : row;
         try {
-            caller.requireRead(Range.of(Prefixes.interval(Bytes.wrap(KeyGrouping.bytes(prefix)))));
+            caller.requireRead(
+                    Range.of(KeyInterval.ofPrefix(Bytes.wrap(KeyGrouping.bytes(prefix)))));
             return true;
         } catch (StoreErrorException refused) {
             if (refused.error() != StoreError.PERMISSION_DENIED_ERROR) {

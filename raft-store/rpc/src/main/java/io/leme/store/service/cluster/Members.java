@@ -4,6 +4,7 @@ import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.Result;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
@@ -11,6 +12,7 @@ import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -68,26 +70,22 @@ public final class Members {
         }
     }
 
-    /// Access to the other members.
-    ///
-    /// @param progress the part of the log that a follower has, from 0 to 1, where this member
-    ///   leads
-    public record PeerAccess(
-            Leadership leadership, PeerCalls calls, LongToDoubleFunction progress) {}
-
     /// @param proposers returns a proposer for the current caller
+    /// @param progress the part of the log that a follower has, from 0 to 1, on the leader
     public Members(
             Settings settings,
             Supplier<MemberRegistry> registry,
             ReadIndex readIndex,
             Supplier<Proposer> proposers,
-            PeerAccess peers) {
+            Leadership leadership,
+            PeerCalls peers,
+            LongToDoubleFunction progress) {
         this.settings = settings;
         this.registry = registry;
         this.readIndex = readIndex;
         this.proposers = proposers;
-        this.self = peers.leadership.self();
-        this.probe = new MemberProbe(peers.leadership, peers.calls, peers.progress);
+        this.self = leadership.self();
+        this.probe = new MemberProbe(leadership, peers, progress);
         this.strict = new StrictReconfigCheck(probe);
     }
 
@@ -151,7 +149,7 @@ public final class Members {
     /// Adds a member with these peer URLs. It may start from now on.
     public CompletableFuture<MemberRecord> add(List<String> peerUrls, boolean asLearner) {
         List<String> urls = peerUrls.stream().map(String::strip).sorted().toList();
-        if (!PeerUrlValidator.areValid(urls)) {
+        if (!areValid(urls)) {
             return StoreError.BAD_MEMBER_URLS.failedFuture();
         }
         Proposer bound = proposers.get();
@@ -160,10 +158,8 @@ public final class Members {
                 .await()
                 .thenCompose(passed -> refusalToAdd(asLearner))
                 .thenApply(refusal -> refusal.or(() -> conflict(id, urls, asLearner)))
-                .thenCompose(refusal ->
-                        refusal.<CompletableFuture<Result>>map(StoreError::failedFuture)
-                                .orElseGet(() ->
-                                        add(bound, new MemberChange.Add(id, urls, asLearner))))
+                .thenAccept(Members::failIfPresent)
+                .thenCompose(_ -> add(bound, new MemberChange.Add(id, urls, asLearner)))
                 .thenApply(done -> new MemberRecord(id, "", urls, List.of(), asLearner));
     }
 
@@ -213,15 +209,14 @@ public final class Members {
         return readIndex
                 .await()
                 .thenCompose(passed -> refusalToRemove(id))
-                .thenCompose(refusal ->
-                        refusal.<CompletableFuture<Result>>map(StoreError::failedFuture)
-                                .orElseGet(() -> bound.propose(new MemberChange.Remove(id))));
+                .thenAccept(Members::failIfPresent)
+                .thenCompose(_ -> bound.propose(new MemberChange.Remove(id)));
     }
 
     private CompletableFuture<Optional<StoreError>> refusalToRemove(long id) {
         Optional<MemberRecord> member = find(id);
         if (member.isEmpty()) {
-            return refused(StoreError.MEMBER_NOT_FOUND);
+            return StoreError.MEMBER_NOT_FOUND.failedFuture();
         }
         if (!settings.strict || member.get().learner()) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -233,7 +228,7 @@ public final class Members {
     /// soon as it answers there ([PeerAddresses]).
     public CompletableFuture<Result> update(long id, List<String> peerUrls) {
         List<String> urls = List.copyOf(peerUrls);
-        if (!PeerUrlValidator.areValid(urls)) {
+        if (!areValid(urls)) {
             return StoreError.BAD_MEMBER_URLS.failedFuture();
         }
         Proposer bound = proposers.get();
@@ -300,7 +295,27 @@ public final class Members {
         return list().stream().filter(member -> member.id() == id).findFirst();
     }
 
-    private static CompletableFuture<Optional<StoreError>> refused(StoreError refusal) {
-        return CompletableFuture.completedFuture(Optional.of(refusal));
+    private static void failIfPresent(Optional<StoreError> refusal) {
+        if (refusal.isPresent()) {
+            throw new StoreErrorException(refusal.get());
+        }
+    }
+
+    /// As etcd checks peer URLs: `http://host:port`, without a path.
+    private static boolean areValid(List<String> urls) {
+        return !urls.isEmpty() && urls.stream().allMatch(Members::isValid);
+    }
+
+    private static boolean isValid(String text) {
+        try {
+            URI url = new URI(text);
+            var socket = new SocketUrl(url);
+            return ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))
+                    && !socket.host().isEmpty()
+                    && socket.port() > 0
+                    && (url.getPath() == null || url.getPath().isEmpty());
+        } catch (URISyntaxException none) {
+            return false;
+        }
     }
 }

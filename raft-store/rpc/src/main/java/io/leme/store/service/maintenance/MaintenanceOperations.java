@@ -8,9 +8,11 @@ import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.service.BoundedExecutor;
+import io.leme.store.service.maintenance.CompactionHashes.Recorded;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
@@ -65,19 +67,16 @@ public final class MaintenanceOperations {
     ///
     /// @param revision 0 for the current one
     public CompletableFuture<KeyHash> keyHash(long revision) {
-        return compactions
-                .at(revision)
-                .thenCompose(recorded ->
-                        recorded.map(hash ->
-                                        new KeyHash(
-                                                hash.hash(),
-                                                revision,
-                                                state.revision(),
-                                                hash.compactRevision()))
-                                .map(CompletableFuture::completedFuture)
-                                .orElseGet(() ->
-                                        reads.submit(
-                                                () -> times.keyHash(() -> readKeyHash(revision)))));
+        return compactions.at(revision).thenCompose(recorded -> keyHash(revision, recorded));
+    }
+
+    private CompletableFuture<KeyHash> keyHash(long revision, Optional<Recorded> recorded) {
+        if (recorded.isEmpty()) {
+            return reads.submit(() -> times.keyHash(() -> readKeyHash(revision)));
+        }
+        Recorded hash = recorded.get();
+        return CompletableFuture.completedFuture(
+                new KeyHash(hash.hash(), revision, state.revision(), hash.compactRevision()));
     }
 
     private KeyHash readKeyHash(long revision) {

@@ -5,6 +5,7 @@ import io.leme.common.top.HeavyHitters;
 import io.leme.common.top.KeyGrouping;
 import io.leme.common.top.SpaceUsage;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.StatePosition;
@@ -62,7 +63,7 @@ final class SpaceScan {
         this.grouping = grouping;
         this.limits = limits;
         this.nextKey = Bytes.wrap(KeyGrouping.bytes(grouping.prefix()));
-        this.start = positionOf(view);
+        this.start = StatePosition.read(view.rows());
         this.lastRevision = view.revision();
         this.runStart = Math.max(view.compactRevision(), 1) + 1;
         this.nextEvent = EventRow.firstOf(runStart);
@@ -76,15 +77,11 @@ final class SpaceScan {
     /// Whether the store was compacted, or much was written, since this scan began. Always true in
     /// a store without stamps, which does not count the bytes that are written.
     boolean isOutdatedIn(ReadView view) {
-        StatePosition now = positionOf(view);
+        StatePosition now = StatePosition.read(view.rows());
         double foundBytes = live.total().bytes() + history.total().bytes();
         return !start.hasTime()
                 || now.compactRevision() != start.compactRevision()
                 || now.historyBytes() - start.historyBytes() > OUTDATING_GROWTH * foundBytes;
-    }
-
-    private static StatePosition positionOf(ReadView view) {
-        return StatePosition.of(view.rows().get(Table.META, StatePosition.KEY));
     }
 
     void step(Reader rows) {
@@ -113,7 +110,8 @@ final class SpaceScan {
         Bytes prefix = Bytes.wrap(KeyGrouping.bytes(grouping.prefix()));
         long stepEnd = readBytes + limits.stepBytes;
         try (Cursor cursor =
-                rows.scan(Table.LIVE, from, Prefixes.interval(prefix).upperBound().orElse(null))) {
+                rows.scan(
+                        Table.LIVE, from, KeyInterval.ofPrefix(prefix).upperBound().orElse(null))) {
             while (cursor.next()) {
                 Bytes key = cursor.key();
                 if (readBytes >= stepEnd) {

@@ -74,6 +74,8 @@ class RaftMembershipReconcilerTest {
                 registry,
                 new OpenGate(),
                 () -> command -> CompletableFuture.failedFuture(new IllegalStateException()),
-                new Members.PeerAccess(leadership, peers, id -> 1));
+                leadership,
+                peers,
+                id -> 1);
     }
 }

@@ -9,6 +9,7 @@ import io.leme.common.top.SpaceUsage.Size;
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Author;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -58,7 +59,7 @@ class SpaceScanTest {
     void presentKeysAndTheirHistoryAreSummedByPrefix() {
         state.apply(put("/a/1", "12"), put("/a/1", "123456"), put("/a/2", "x".repeat(5000)));
         state.apply(put("/b/1", "1"), put("/b/2", "1"));
-        state.apply(new DeleteRange(Prefixes.interval(Bytes.utf8("/b/")), false));
+        state.apply(new DeleteRange(KeyInterval.ofPrefix(Bytes.utf8("/b/")), false));
 
         SpaceUsage usage = scan(ALL, SMALL_STEPS);
 

@@ -2,7 +2,7 @@ package io.leme.store.server.metrics;
 
 import io.leme.store.base.Histogram;
 import io.leme.store.consensus.PeerCounters;
-import io.leme.store.consensus.PeerStats;
+import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.telemetry.Labels;
 import io.leme.store.telemetry.Metrics;
 import java.util.HashMap;
@@ -19,9 +19,9 @@ public final class PeerMetrics {
 
     private final Metrics metrics;
     private final long self;
-    private final PeerStats stats;
+    private final PeerTraffic stats;
 
-    public PeerMetrics(Metrics metrics, long self, PeerStats stats) {
+    public PeerMetrics(Metrics metrics, long self, PeerTraffic stats) {
         this.metrics = metrics;
         this.self = self;
         this.stats = stats;

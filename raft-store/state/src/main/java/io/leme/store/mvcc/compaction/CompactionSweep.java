@@ -55,7 +55,7 @@ final class CompactionSweep {
 
     /// Runs one step; returns false if there is nothing left to do.
     boolean step() {
-        StatePosition position = StatePosition.of(backend.get(Table.META, StatePosition.KEY));
+        StatePosition position = StatePosition.read(backend);
         long target = position.compactRevision();
         Bytes from = cursor(backend.get(Table.META, REMOVE_PROGRESS));
         Bytes end = EventRow.firstOf(target + 1);

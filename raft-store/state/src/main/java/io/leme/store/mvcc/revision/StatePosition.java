@@ -5,6 +5,7 @@ import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.Envelope;
 import io.leme.store.storage.Batch;
+import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import org.jspecify.annotations.Nullable;
 
@@ -91,5 +92,10 @@ public record StatePosition(
                         hasTime ? input.fixed64() : 0);
         input.end();
         return position;
+    }
+
+    /// The position of the state that `rows` reads.
+    public static StatePosition read(Reader rows) {
+        return of(rows.get(Table.META, KEY));
     }
 }
