@@ -1,9 +1,12 @@
 package io.leme.store.ratis;
 
 import io.leme.store.base.Ticker;
+import io.leme.store.consensus.CommittedEntry;
+import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.consensus.groupcommit.EntryPacing;
 import io.leme.store.ratis.append.EntryRoute;
@@ -29,6 +32,7 @@ import io.leme.store.ratis.leadership.RoundTrips;
 import io.leme.store.ratis.log.AppliedMarker;
 import io.leme.store.ratis.log.HistoryMarker;
 import io.leme.store.ratis.log.LogInspection;
+import io.leme.store.ratis.log.LogTail;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerService;
 import io.leme.store.ratis.peer.PeerTraffic;
@@ -40,6 +44,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -48,6 +53,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.EntrySizeLimits;
 import org.apache.ratis.server.impl.UnsyncedLog;
 import org.apache.ratis.server.raftlog.segmented.LogTasks;
@@ -349,6 +355,72 @@ final class NodeAssembly {
         public void deposed() {
             observer.endTerm();
             leadershipChanged();
+        }
+    }
+
+    /// The [Voter] of a [HistoryMarker].
+    record RatisVoter(HistoryMarker marker, RaftServer.Division division) implements Voter {
+        @Override
+        public History history() {
+            return marker.history();
+        }
+
+        @Override
+        public void neverRan() {
+            marker.change(History.UNKNOWN, History.INTACT);
+        }
+
+        @Override
+        public void ranBefore() {
+            marker.change(History.UNKNOWN, History.LOST);
+        }
+
+        @Override
+        public void refilled() {
+            marker.change(History.LOST, History.INTACT);
+        }
+
+        @Override
+        public String describe() {
+            RaftPeerRole role = division.getInfo().getCurrentRole();
+            long last = division.getRaftLog().getNextIndex() - 1;
+            return "%s in term %d, %s%s"
+                    .formatted(
+                            role == RaftPeerRole.LISTENER
+                                    ? "learner"
+                                    : role.name().toLowerCase(Locale.ROOT),
+                            division.getInfo().getCurrentTerm(),
+                            last < 0 ? "empty log" : "log up to entry " + last,
+                            switch (history()) {
+                                case UNKNOWN ->
+                                        ", withholds its vote until a quorum says that it is new";
+                                case LOST -> ", withholds its vote until a leader has refilled it";
+                                case INTACT -> "";
+                            });
+        }
+    }
+
+    /// [CommittedLog] on the files of Ratis.
+    static final class RatisCommittedLog implements CommittedLog {
+        private final LogTail tail;
+        private final StateMachineBridge bridge;
+
+        RatisCommittedLog(Path segments, StateMachineBridge bridge) {
+            this.tail = new LogTail(segments);
+            this.bridge = bridge;
+        }
+
+        @Override
+        public List<CommittedEntry> read(long first, long last, int maxBytes) throws IOException {
+            // Files from before a checkpoint are deleted in the background, and may hold entries
+            // that
+            // were never committed.
+            return first <= bridge.replacedIndex() ? List.of() : tail.read(first, last, maxBytes);
+        }
+
+        @Override
+        public void keepAfter(long index) {
+            bridge.keepAfter(index);
         }
     }
 }

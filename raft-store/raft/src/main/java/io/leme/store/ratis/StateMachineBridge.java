@@ -10,6 +10,9 @@ import io.leme.store.ratis.checkpoint.CheckpointSender;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.LogRetention;
 import io.leme.store.ratis.log.SingleEntries;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +37,9 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteOutput;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -373,5 +379,43 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
 
         /// The state was flushed: older entries may be deleted.
         void purgeable();
+    }
+
+    /// Gets the array behind the bytes of an entry, which protobuf shows only to an output.
+    private static final class EntryBytes extends ByteOutput {
+        private @Nullable ByteBuffer last;
+
+        private EntryBytes() {}
+
+        /// The caller must not modify the result.
+        static ByteBuffer of(ByteString bytes) {
+            var output = new EntryBytes();
+            try {
+                UnsafeByteOperations.unsafeWriteTo(bytes, output);
+            } catch (IOException impossible) {
+                throw new UncheckedIOException("this output does not fail", impossible);
+            }
+            ByteBuffer shared = output.last;
+            return shared != null && shared.remaining() == bytes.size()
+                    ? shared
+                    : bytes.asReadOnlyByteBuffer();
+        }
+
+        @Override
+        public void writeLazy(byte[] value, int offset, int length) {
+            last = ByteBuffer.wrap(value, offset, length);
+        }
+
+        @Override
+        public void writeLazy(ByteBuffer value) {}
+
+        @Override
+        public void write(byte value) {}
+
+        @Override
+        public void write(byte[] value, int offset, int length) {}
+
+        @Override
+        public void write(ByteBuffer value) {}
     }
 }

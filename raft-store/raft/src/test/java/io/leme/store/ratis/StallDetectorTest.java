@@ -4,6 +4,7 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.ratis.StallDetector.ApplyProgress;
 import io.leme.store.ratis.StallDetector.Part;
 import java.nio.file.Path;
 import java.time.Duration;

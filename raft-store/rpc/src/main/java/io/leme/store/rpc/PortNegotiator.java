@@ -18,6 +18,7 @@ import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionAccount;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -25,10 +26,13 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.AsciiString;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -137,5 +141,46 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                 .reversed()
                 .forEach(handler -> pipeline.addAfter(current.name(), null, handler));
         grpc.notifyUnused();
+    }
+
+    /// Detects whether a plaintext connection speaks HTTP/2 or HTTP/1.1, by the connection preface
+    /// of HTTP/2. On a socket that also takes TLS it first detects a handshake.
+    private static final class HttpVersionDetector extends ByteToMessageDecoder {
+        private static final byte[] PREFACE = "PRI * HTTP/2".getBytes(StandardCharsets.US_ASCII);
+        private static final byte TLS_HANDSHAKE = 22;
+
+        private final PortNegotiator negotiator;
+        private final GrpcHttp2ConnectionHandler grpc;
+        private final Optional<SslContext> tls;
+
+        HttpVersionDetector(
+                PortNegotiator negotiator,
+                GrpcHttp2ConnectionHandler grpc,
+                Optional<SslContext> tls) {
+            this.negotiator = negotiator;
+            this.grpc = grpc;
+            this.tls = tls;
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf input, List<Object> output) {
+            if (tls.isPresent() && input.getByte(input.readerIndex()) == TLS_HANDSHAKE) {
+                var handshake = new TlsHandshakeHandler(negotiator, tls.get(), grpc);
+                context.pipeline().addAfter(context.name(), null, handshake).remove(this);
+                return;
+            }
+            int available = Math.min(PREFACE.length, input.readableBytes());
+            for (int i = 0; i < available; i++) {
+                if (input.getByte(input.readerIndex() + i) != PREFACE[i]) {
+                    negotiator.startHttp(context, grpc);
+                    context.pipeline().remove(this);
+                    return;
+                }
+            }
+            if (available == PREFACE.length) {
+                negotiator.startGrpc(context, grpc, null);
+                context.pipeline().remove(this);
+            }
+        }
     }
 }

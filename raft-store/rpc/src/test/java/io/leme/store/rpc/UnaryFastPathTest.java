@@ -20,7 +20,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.leme.fixtures.Eventually;
-import io.leme.store.rpc.call.DelayedListener;
+import io.leme.store.rpc.call.AuthInterceptor.DelayedListener;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.http.HttpAccessRules;

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// imported with the ids and members that the restore was given. Any other is refused: the log of
 /// an etcd may hold writes that its database lacks, and the databases of its members may differ.
 /// The files of etcd are only read.
-public final class EtcdDirectoryImport {
+final class EtcdDirectoryImport {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdDirectoryImport.class);
 
     private final StoreSettings settings;

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 /// unfinished, and the next start repeats it with or without the flag. The second exists from then
 /// until a start without the flag, and the flag has no effect meanwhile: otherwise a flag that was
 /// left on would split the cluster at the first restart after members were added.
-public final class ForcedNewCluster {
+final class ForcedNewCluster {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedNewCluster.class);
     private static final List<URI> DEFAULT_PEER_URLS = List.of(URI.create("http://localhost:2380"));
 

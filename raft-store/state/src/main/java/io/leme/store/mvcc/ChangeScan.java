@@ -5,9 +5,12 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.mvcc.ChangePage.StampedEvent;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;
+import io.leme.store.mvcc.revision.PastKey;
+import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.Stamp;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
@@ -209,6 +212,73 @@ public final class ChangeScan {
             Map.Entry<Bytes, Optional<Bytes>> range = ranges.floorEntry(key);
             return range != null
                     && (range.getValue().isEmpty() || key.compareTo(range.getValue().get()) < 0);
+        }
+    }
+
+    /// Finds the revisions that have changed one key, from its versions: each version was put by
+    /// one revision and superseded by another. A key that one transaction has both created and
+    /// deleted has no version, so that revision is not found.
+    private static final class KeyRevisions {
+        private final Reader rows;
+        private final Bytes key;
+        private final LongPredicate visitor;
+
+        /// The revisions that are still to be visited, both inclusive.
+        private long low;
+
+        private long high;
+
+        /// @param low above the compact revision
+        /// @param visitor gets each revision once, until it returns false
+        KeyRevisions(Reader rows, Bytes key, long low, long high, LongPredicate visitor) {
+            this.rows = rows;
+            this.key = key;
+            this.low = low;
+            this.high = high;
+            this.visitor = visitor;
+        }
+
+        void visitOldestFirst() {
+            try (Cursor past =
+                    rows.cursor(Table.PAST, row(low), PastKey.firstOf(key.successor()))) {
+                while (low <= high && past.next()) {
+                    ascend(PastRow.modOf(past.value()));
+                    ascend(PastKey.supersededAtOf(past.key()));
+                }
+            }
+            Bytes live = rows.get(Table.LIVE, key);
+            if (live != null) {
+                ascend(StoredVersion.modOf(live.toBuffer()));
+            }
+        }
+
+        void visitNewestFirst() {
+            StoredVersion newest = new KeyReader(rows).at(key, high);
+            try (Cursor past = rows.reverseCursor(Table.PAST, row(low), row(high + 1))) {
+                if (newest != null) {
+                    descend(newest.mod());
+                }
+                while (low <= high && past.next()) {
+                    descend(PastKey.supersededAtOf(past.key()));
+                    descend(PastRow.modOf(past.value()));
+                }
+            }
+        }
+
+        private void ascend(long revision) {
+            if (revision >= low) {
+                low = revision <= high && visitor.test(revision) ? revision + 1 : high + 1;
+            }
+        }
+
+        private void descend(long revision) {
+            if (revision <= high) {
+                high = revision >= low && visitor.test(revision) ? revision - 1 : low - 1;
+            }
+        }
+
+        private Bytes row(long supersededAt) {
+            return new PastKey(key, supersededAt).toRow();
         }
     }
 }

@@ -8,12 +8,13 @@ import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
 /// Reads past events for unsynced watchers, several of which share one read: a bounded number of
 /// revisions for each, encoded and ready to send. Runs outside of the hub's thread.
-final class HistoryReader {
+record HistoryReader(ReadViewSource views, EventEncoder encoder) {
     static final int FIRST_CHUNK = 64;
     private static final int SMALLEST_CHUNK = 4;
 
@@ -21,9 +22,6 @@ final class HistoryReader {
     private static final int LARGEST_CHUNK = 1000;
 
     private static final int TARGET_BYTES = 1 << 20;
-
-    private final ReadViewSource views;
-    private final EventEncoder encoder;
 
     /// The next events that one watcher needs: at most `revisions` revisions with events in the
     /// range of `selection`, from revision `from` on.
@@ -47,11 +45,6 @@ final class HistoryReader {
         }
 
         record Compacted(long compactRevision) implements Result {}
-    }
-
-    HistoryReader(ReadViewSource views, EventEncoder encoder) {
-        this.views = views;
-        this.encoder = encoder;
     }
 
     /// @return the results of the requests, in the same order
@@ -156,5 +149,69 @@ final class HistoryReader {
             return Math.max(SMALLEST_CHUNK, revisions / 4);
         }
         return bytes < TARGET_BYTES / 4 ? Math.min(LARGEST_CHUNK, revisions * 4) : revisions;
+    }
+
+    /// Collects what one request needs of a read that it shares with others: events of its
+    /// selection, from its first revision on, up to its maximum number of revisions.
+    private static final class SharedHistoryResult {
+        private final HistoryReader.Request request;
+        private final RevisionBatcher batch;
+        private final Iterator<Long> starts;
+        private long nextStart;
+        private long lastRevision = -1;
+        private int revisions;
+        private boolean full;
+
+        SharedHistoryResult(HistoryReader.Request request, EventEncoder encoder) {
+            this.request = request;
+            this.batch = new RevisionBatcher(encoder, request.selection().withPrevious());
+            this.starts = request.starts().iterator();
+            advanceStart();
+        }
+
+        HistoryReader.Request request() {
+            return request;
+        }
+
+        /// Adds an event if the request needs it. Its key must be in the range of the selection,
+        /// and events must come in the order of their revisions.
+        void offer(long revision, EncodedEvent shared) {
+            if (full || revision < request.from()) {
+                return;
+            }
+            if (revision != lastRevision) {
+                if (revisions == request.revisions()) {
+                    full = true;
+                    return;
+                }
+                revisions++;
+                lastRevision = revision;
+                splitBefore(revision);
+            }
+            if (request.selection().accepts(shared.event())) {
+                batch.add(revision, shared);
+            }
+        }
+
+        private void splitBefore(long revision) {
+            while (revision >= nextStart) {
+                batch.split();
+                advanceStart();
+            }
+        }
+
+        private void advanceStart() {
+            nextStart = starts.hasNext() ? starts.next() : Long.MAX_VALUE;
+        }
+
+        List<RevisionBatcher.Piece> pieces() {
+            return batch.pieces();
+        }
+
+        /// The last revision of which it has all events, if the shared read covered everything up
+        /// to `scannedTo`.
+        long readTo(long scannedTo) {
+            return full ? lastRevision : scannedTo;
+        }
     }
 }

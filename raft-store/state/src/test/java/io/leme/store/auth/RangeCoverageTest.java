@@ -2,6 +2,7 @@ package io.leme.store.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.auth.AuthState.RangeCoverage;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import java.util.Arrays;

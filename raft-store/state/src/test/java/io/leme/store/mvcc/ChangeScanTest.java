@@ -14,6 +14,7 @@ import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Range;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
+import io.leme.store.mvcc.ChangePage.StampedEvent;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import java.nio.file.Path;

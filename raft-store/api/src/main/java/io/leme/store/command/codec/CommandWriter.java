@@ -29,13 +29,7 @@ import io.leme.store.command.TxnOperation;
 import java.util.List;
 
 /// Encodes commands in the layouts of [EnvelopeCodec].
-final class CommandWriter {
-    private final ByteOutput output;
-
-    CommandWriter(ByteOutput output) {
-        this.output = output;
-    }
-
+record CommandWriter(ByteOutput output) {
     void envelope(Envelope envelope) {
         boolean withTime = envelope.timeMillis() != Envelope.NO_TIME;
         output.octet(withTime ? EnvelopeCodec.WITH_TIME : EnvelopeCodec.WITHOUT_TIME);

@@ -16,7 +16,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
@@ -32,6 +34,9 @@ import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.sts.StsClient;
+import software.amazon.awssdk.services.sts.StsClientBuilder;
+import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
 
 /// Makes the calls of one S3 client. Each ends within a time limit or at an interrupt, and fails
 /// with an `IOException` that names the object. Thread-safe.
@@ -173,5 +178,63 @@ final class S3Calls implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+    }
+
+    /// The credentials that STS gives for the token in a file, as in a pod of EKS. They are renewed
+    /// before they expire, with the token that the file has then.
+    ///
+    /// The SDK's default chain is no substitute: while STS fails, it goes on to the role of the
+    /// node.
+    private static final class WebIdentityCredentials
+            implements AwsCredentialsProvider, AutoCloseable {
+        private final StsClient sts;
+        private final StsWebIdentityTokenFileCredentialsProvider sessions;
+
+        /// @param region for an environment that names none
+        /// @throws IllegalArgumentException when a variable is missing or malformed
+        WebIdentityCredentials(
+                Path token,
+                Map<String, String> environment,
+                String region,
+                SdkHttpClient.Builder<?> http) {
+            String role =
+                    S3Location.first(environment, "AWS_ROLE_ARN")
+                            .orElseThrow(() ->
+                                    new IllegalArgumentException(
+                                            "AWS_WEB_IDENTITY_TOKEN_FILE needs AWS_ROLE_ARN"));
+            String session = S3Location.first(environment, "AWS_ROLE_SESSION_NAME").orElse("leme");
+            String ownRegion =
+                    S3Location.first(environment, "AWS_REGION", "AWS_DEFAULT_REGION")
+                            .orElse(region);
+            StsClientBuilder builder =
+                    StsClient.builder()
+                            .region(Region.of(ownRegion))
+                            .credentialsProvider(AnonymousCredentialsProvider.create())
+                            .overrideConfiguration(
+                                    all -> all.retryStrategy(AwsRetryStrategy.doNotRetry()))
+                            .httpClientBuilder(http);
+            S3Location.first(environment, "AWS_ENDPOINT_URL_STS", "AWS_ENDPOINT_URL")
+                    .map(S3Location::endpoint)
+                    .ifPresent(builder::endpointOverride);
+            this.sts = builder.build();
+            this.sessions =
+                    StsWebIdentityTokenFileCredentialsProvider.builder()
+                            .stsClient(sts)
+                            .roleArn(role)
+                            .roleSessionName(session)
+                            .webIdentityTokenFile(token)
+                            .build();
+        }
+
+        @Override
+        public AwsCredentials resolveCredentials() {
+            return sessions.resolveCredentials();
+        }
+
+        @Override
+        public void close() {
+            sessions.close();
+            sts.close();
+        }
     }
 }

@@ -7,16 +7,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Chooses the timeline that holds a moment, and refuses to guess between several.
-final class TimelineChoice {
-    private final List<TimelineContents> all;
-
+record TimelineChoice(List<TimelineContents> all) {
     /// Tells what only a replay can.
     interface RevisionBound {
         boolean endsBefore(TimelineContents timeline, long revision) throws IOException;
-    }
-
-    private TimelineChoice(List<TimelineContents> all) {
-        this.all = all;
     }
 
     /// The result has a base. The other timelines are named in the log.

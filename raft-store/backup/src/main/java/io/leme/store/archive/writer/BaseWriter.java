@@ -14,23 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Writes a copy of the present state as a base.
-final class BaseWriter {
+record BaseWriter(ArchiveAccess archive, Timeline timeline) {
     private static final Logger LOG = LoggerFactory.getLogger(BaseWriter.class);
 
     /// Of a base that nothing waits for, so that it leaves processors and disks to the clients.
     private static final long PACED_BYTES_PER_SECOND = 32 << 20;
 
-    private final ArchiveAccess archive;
-    private final Timeline timeline;
-
     /// @param position of the last entry in its state
     /// @param takenMillis what the clock showed when it was copied
     record Written(BaseName name, LogPosition position, long takenMillis) {}
-
-    BaseWriter(ArchiveAccess archive, Timeline timeline) {
-        this.archive = archive;
-        this.timeline = timeline;
-    }
 
     /// @param paced whether the rate is limited
     Written write(boolean paced) throws IOException {

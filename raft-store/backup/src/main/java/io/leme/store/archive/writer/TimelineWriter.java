@@ -14,9 +14,12 @@ import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.LogPosition;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -305,5 +308,54 @@ final class TimelineWriter {
         done.join().present().forEach(kept::add);
         done.join().oldest().ifPresent(kept::dropBefore);
         return !kept.bases().equals(before);
+    }
+
+    /// The bases that a timeline must have, their ages, and the gaps between them. Used by one
+    /// thread.
+    private static final class KeptBases {
+        /// With the uptime at which each was written, which is negative before this process began.
+        private final TreeMap<BaseName, Long> bases = new TreeMap<>(BaseName.ORDER);
+
+        private final List<Head.Gap> gaps = new ArrayList<>();
+        private final LongSupplier uptimeMillis;
+
+        KeptBases(LongSupplier uptimeMillis) {
+            this.uptimeMillis = uptimeMillis;
+        }
+
+        /// Oldest first.
+        List<BaseName> bases() {
+            return List.copyOf(bases.keySet());
+        }
+
+        List<Long> agesMillis() {
+            long now = uptimeMillis.getAsLong();
+            return bases.values().stream().map(written -> now - written).toList();
+        }
+
+        List<Head.Gap> gaps() {
+            return List.copyOf(gaps);
+        }
+
+        void addAll(Head head) {
+            for (int i = 0; i < head.bases().size(); i++) {
+                bases.put(head.bases().get(i), uptimeMillis.getAsLong() - head.ageMillis(i));
+            }
+            gaps.addAll(head.gaps());
+        }
+
+        /// One that was not known counts as new, whatever its name says.
+        void add(BaseName base) {
+            bases.putIfAbsent(base, uptimeMillis.getAsLong());
+        }
+
+        void add(Head.Gap gap) {
+            gaps.add(gap);
+        }
+
+        void dropBefore(BaseName oldest) {
+            bases.headMap(oldest).clear();
+            gaps.removeIf(gap -> gap.last() <= oldest.index());
+        }
     }
 }

@@ -10,7 +10,7 @@ import java.lang.foreign.ValueLayout;
 ///
 /// Header: id (8 bytes), flags (2), number of elements (2), number of overflow pages (4). Elements
 /// of 16 bytes follow. Offsets of keys are relative to the element that holds them.
-final class Page {
+record Page(MemorySegment bytes) {
     static final int BRANCH = 0x01;
     static final int LEAF = 0x02;
     static final int META = 0x04;
@@ -22,12 +22,6 @@ final class Page {
             ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(LITTLE_ENDIAN);
     static final ValueLayout.OfInt INT = ValueLayout.JAVA_INT_UNALIGNED.withOrder(LITTLE_ENDIAN);
     static final ValueLayout.OfLong LONG = ValueLayout.JAVA_LONG_UNALIGNED.withOrder(LITTLE_ENDIAN);
-
-    private final MemorySegment bytes;
-
-    Page(MemorySegment bytes) {
-        this.bytes = bytes;
-    }
 
     static long overflow(MemorySegment header) {
         return Integer.toUnsignedLong(header.get(INT, 12));

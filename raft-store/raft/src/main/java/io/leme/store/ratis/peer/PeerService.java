@@ -2,6 +2,7 @@ package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCalls;
+import io.leme.store.consensus.PeerCounters;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.replication.NoticeDemand;
@@ -13,7 +14,9 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,5 +163,55 @@ public final class PeerService {
         ///
         /// @throws StreamException to refuse
         void stream(long member, byte[] payload, PeerStream receiver);
+    }
+
+    /// The serving side of a [CallStream]. Replies leave as soon as they are ready, in any order,
+    /// from any thread.
+    static final class CallStreamServer implements StreamListener {
+        private static final byte[] FAILED = {};
+
+        private final PeerStream caller;
+        private final Function<ByteBuffer, CompletableFuture<byte[]>> service;
+
+        /// Calls without a reply, and one for the stream itself until the caller has completed it.
+        private final AtomicInteger open = new AtomicInteger(1);
+
+        /// @param service handles one request; the caller learns no details of a failure
+        CallStreamServer(
+                PeerStream caller, Function<ByteBuffer, CompletableFuture<byte[]>> service) {
+            this.caller = caller;
+            this.service = service;
+        }
+
+        @Override
+        public void onMessage(byte[] numbered) {
+            ByteBuffer request = ByteBuffer.wrap(numbered);
+            byte[] number = PeerProtocol.number(request.getLong());
+            open.incrementAndGet();
+            var _ =
+                    service.apply(request)
+                            .whenComplete((reply, failure) -> {
+                                caller.send(
+                                        OutboundMessage.of(
+                                                number, failure == null ? reply : FAILED));
+                                closeOne();
+                            });
+        }
+
+        private void closeOne() {
+            if (open.decrementAndGet() == 0) {
+                caller.complete();
+            }
+        }
+
+        @Override
+        public void onCompleted() {
+            closeOne();
+        }
+
+        @Override
+        public void onFailure(StreamException failure) {
+            caller.counters().ifPresent(PeerCounters::receivingFailed);
+        }
     }
 }

@@ -32,18 +32,8 @@ import org.slf4j.LoggerFactory;
 /// ([AppendSerializer]).
 ///
 /// Test: `PromotionTest`.
-final class RaftService {
+record RaftService(RaftServer.Division division, RaftCallFilter filter, AppendSerializer appends) {
     private static final Logger LOG = LoggerFactory.getLogger(RaftService.class);
-
-    private final RaftServer.Division division;
-    private final RaftCallFilter filter;
-    private final AppendSerializer appends;
-
-    RaftService(RaftServer.Division division, RaftCallFilter filter, AppendSerializer appends) {
-        this.division = division;
-        this.filter = filter;
-        this.appends = appends;
-    }
 
     StreamListener requestVote(PeerStream stream) {
         return serve(

@@ -166,4 +166,23 @@ public final class RatisReadIndex implements ReadIndex {
 
     /// Times out in [#expire]: a timer for each would cost more than the request.
     private record OwnRequest(CompletableFuture<Long> index, long untilNanos) {}
+
+    /// A follower's request for the read index: two longs, its member id and its term.
+    ///
+    /// @param term the term in which the follower is: it may confirm the leadership
+    private record ReadIndexRequest(long member, long term) {
+        /// @throws IllegalArgumentException if these bytes are no request
+        static ReadIndexRequest decode(byte[] bytes) {
+            if (bytes.length != 2 * Long.BYTES) {
+                throw new IllegalArgumentException(
+                        "a read index request names a member and a term");
+            }
+            ByteBuffer fields = ByteBuffer.wrap(bytes);
+            return new ReadIndexRequest(fields.getLong(), fields.getLong());
+        }
+
+        byte[] encode() {
+            return ByteBuffer.allocate(2 * Long.BYTES).putLong(member).putLong(term).array();
+        }
+    }
 }

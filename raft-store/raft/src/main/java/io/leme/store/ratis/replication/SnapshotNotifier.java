@@ -15,16 +15,8 @@ import org.slf4j.LoggerFactory;
 /// it has come. The follower fetches the snapshot by itself.
 ///
 /// Threads: the appender's own.
-final class SnapshotNotifier {
+record SnapshotNotifier(LogAppender appender, LongConsumer onLaterTerm) {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotNotifier.class);
-
-    private final LogAppender appender;
-    private final LongConsumer onLaterTerm;
-
-    SnapshotNotifier(LogAppender appender, LongConsumer onLaterTerm) {
-        this.appender = appender;
-        this.onLaterTerm = onLaterTerm;
-    }
 
     /// Waits for the follower's reply.
     ///

@@ -29,7 +29,6 @@ public final class LeaderPreVote {
                 || !server.getRaftConf().containsInConf(candidate)) {
             return Optional.empty();
         }
-
         return Optional.of(LearnerVote.replyTo(server, request, false));
     }
 }

@@ -9,14 +9,9 @@ package org.apache.ratis.server.impl;
 /// Test: `StaleFlushIndexTest`.
 ///
 /// Threads: the one that writes the log.
-final class StaleFlushIndex {
-    private final Object writes;
-
-    /// @param writes Ratis' `WriteLogTasks`
-    StaleFlushIndex(Object writes) {
-        this.writes = writes;
-    }
-
+///
+/// @param writes Ratis' `WriteLogTasks`
+record StaleFlushIndex(Object writes) {
     /// Called when the log is on disk up to `flushed` and no further.
     void lowerTo(long flushed) {
         if (RatisInternals.ACKNOWLEDGED_INDEX.getLong(writes) > flushed) {

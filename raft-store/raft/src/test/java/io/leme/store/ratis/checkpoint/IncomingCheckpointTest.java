@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.ratis.checkpoint.CheckpointSender.OutgoingCheckpoint;
 import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;

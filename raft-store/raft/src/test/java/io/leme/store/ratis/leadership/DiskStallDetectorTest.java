@@ -2,6 +2,7 @@ package io.leme.store.ratis.leadership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.ratis.leadership.QuorumWatchdog.DiskStallDetector;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

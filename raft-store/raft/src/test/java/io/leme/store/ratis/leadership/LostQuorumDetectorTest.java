@@ -3,7 +3,8 @@ package io.leme.store.ratis.leadership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
-import io.leme.store.ratis.leadership.LostQuorumDetector.Verdict;
+import io.leme.store.ratis.leadership.QuorumWatchdog.LostQuorumDetector;
+import io.leme.store.ratis.leadership.QuorumWatchdog.LostQuorumDetector.Verdict;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.ratis.config.RatisSettings.Address;
+import io.leme.store.ratis.peer.PeerService.CallStreamServer;
 import io.leme.store.ratis.transport.Loopback;
 import io.leme.store.ratis.transport.PeerLink;
 import java.io.IOException;

@@ -4,16 +4,22 @@ import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.ServerCall.Listener;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Adds the caller's credentials to the context of each call, and lets only root call
 /// administrative methods. Permissions on keys are checked where keys are read and where commands
@@ -116,5 +122,62 @@ public final class AuthInterceptor implements ServerInterceptor {
 
     private Caller find(CallerCredentials credentials) {
         return callers.find(credentials.token(), credentials.commonName());
+    }
+
+    /// The listener of a call that starts later than it arrived. Earlier events are kept in order;
+    /// there are hardly any, because gRPC delivers no message before the call requests one.
+    ///
+    /// Threads: one thread starts the call, another one of gRPC's delivers events; each holds the
+    /// lock.
+    public static final class DelayedListener<ReqT> extends Listener<ReqT> {
+        private final List<Consumer<Listener<ReqT>>> pending = new ArrayList<>();
+        private final Runnable cancelled;
+        private @Nullable Listener<ReqT> delegate;
+
+        /// @param cancelled called when the client has cancelled the call
+        public DelayedListener(Runnable cancelled) {
+            this.cancelled = cancelled;
+        }
+
+        public synchronized void start(Supplier<Listener<ReqT>> call) {
+            Listener<ReqT> listener = call.get();
+            delegate = listener;
+            pending.forEach(event -> event.accept(listener));
+            pending.clear();
+        }
+
+        @Override
+        public void onMessage(ReqT message) {
+            deliver(listener -> listener.onMessage(message));
+        }
+
+        @Override
+        public void onHalfClose() {
+            deliver(Listener::onHalfClose);
+        }
+
+        @Override
+        public void onCancel() {
+            cancelled.run();
+            deliver(Listener::onCancel);
+        }
+
+        @Override
+        public void onComplete() {
+            deliver(Listener::onComplete);
+        }
+
+        @Override
+        public void onReady() {
+            deliver(Listener::onReady);
+        }
+
+        private synchronized void deliver(Consumer<Listener<ReqT>> event) {
+            if (delegate == null) {
+                pending.add(event);
+            } else {
+                event.accept(delegate);
+            }
+        }
     }
 }

@@ -1,6 +1,8 @@
 package io.leme.store.rpc.convert;
 
+import com.google.protobuf.ByteOutput;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.DeleteRange;
@@ -17,7 +19,11 @@ import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Converts requests from protobuf to commands. The requests have passed [RequestChecks].
 public final class RequestConverter {
@@ -153,5 +159,41 @@ public final class RequestConverter {
             case LEASE -> new Operand.Lease(compare.getLease());
             case UNRECOGNIZED -> new Operand.Unknown();
         };
+    }
+
+    /// Gets the array behind a byte string, which protobuf shows only to an output.
+    private static final class SharedArray extends ByteOutput {
+        private byte @Nullable [] last;
+
+        private SharedArray() {}
+
+        /// A copy only if the string has no array to itself. The caller must not modify it.
+        static byte[] of(ByteString bytes) {
+            var output = new SharedArray();
+            try {
+                UnsafeByteOperations.unsafeWriteTo(bytes, output);
+            } catch (IOException impossible) {
+                throw new UncheckedIOException("this output does not fail", impossible);
+            }
+            byte[] array = output.last;
+            return array != null && array.length == bytes.size() ? array : bytes.toByteArray();
+        }
+
+        @Override
+        public void writeLazy(byte[] value, int offset, int length) {
+            last = length == value.length ? value : null;
+        }
+
+        @Override
+        public void writeLazy(ByteBuffer value) {}
+
+        @Override
+        public void write(byte value) {}
+
+        @Override
+        public void write(byte[] value, int offset, int length) {}
+
+        @Override
+        public void write(ByteBuffer value) {}
     }
 }

@@ -7,6 +7,8 @@ import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.base.BytePool;
 import io.leme.store.command.Range;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ChangeQuery;
 import io.leme.store.mvcc.ChangeScan;
 import io.leme.store.mvcc.ReadView;
@@ -93,5 +95,40 @@ public final class HistoryService extends HistoryGrpc.HistoryImplBase {
             StreamObserver<RespT> observer, BiFunction<Caller, ReadView, RespT> reader) {
         var read = asCaller(callers, caller -> keyValues.read(view -> reader.apply(caller, view)));
         Responder.send(read, Function.identity(), observer, current);
+    }
+
+    /// Reserves memory for a page of changes while it grows. A page ends early when there is none.
+    static final class PageMemory {
+        /// A page stays below the size of a small response by this much, for the change that ends
+        /// it.
+        private static final int STEP_BYTES = BytePool.SMALL_BYTES / 2;
+
+        private final BytePool.Claim claim;
+        private final BooleanSupplier responseMemoryFull;
+        private long reservedBytes;
+
+        PageMemory(BytePool.Claim claim, BooleanSupplier responseMemoryFull) {
+            this.claim = claim;
+            this.responseMemoryFull = responseMemoryFull;
+        }
+
+        /// Whether a page of so many bytes may grow.
+        boolean hasRoom(long bytes) {
+            if (bytes - reservedBytes < STEP_BYTES) {
+                return true;
+            }
+            if (responseMemoryFull.getAsBoolean() || !claim.tryGrow(bytes - reservedBytes)) {
+                return false;
+            }
+            reservedBytes = bytes;
+            return true;
+        }
+
+        /// Refuses a large response while clients don't read theirs, as a range does.
+        void requireRoomToSend(int responseBytes) {
+            if (responseBytes > BytePool.SMALL_BYTES && responseMemoryFull.getAsBoolean()) {
+                throw new StoreErrorException(StoreError.TOO_MANY_REQUESTS);
+            }
+        }
     }
 }

@@ -21,27 +21,15 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /// Writes one response of HTTP/1.1 or HTTP/1.0, and says in it whether the connection stays open.
-final class Http1Response implements HttpReply.Sink {
-    private final ChannelHandlerContext context;
-    private final HttpRequest request;
-    private final Map<String, String> corsHeaders;
-    private final boolean keepAlive;
-    private final Consumer<ChannelFuture> finished;
-
-    /// @param finished called on the event loop when the end of the response was written
-    Http1Response(
-            ChannelHandlerContext context,
-            HttpRequest request,
-            Map<String, String> corsHeaders,
-            boolean keepAlive,
-            Consumer<ChannelFuture> finished) {
-        this.context = context;
-        this.request = request;
-        this.corsHeaders = corsHeaders;
-        this.keepAlive = keepAlive;
-        this.finished = finished;
-    }
-
+///
+/// @param finished called on the event loop when the end of the response was written
+record Http1Response(
+        ChannelHandlerContext context,
+        HttpRequest request,
+        Map<String, String> corsHeaders,
+        boolean keepAlive,
+        Consumer<ChannelFuture> finished)
+        implements HttpReply.Sink {
     /// Whether the client knows chunks. Without them, the end of the connection ends a stream.
     static boolean hasChunks(HttpRequest request) {
         return request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) >= 0;

@@ -25,14 +25,14 @@ import java.util.function.UnaryOperator;
 /// one also has header, count and `more`, so that the merged messages equal the response of a
 /// Range. The first message has ten keys; the number is doubled or halved to keep messages near the
 /// size of the largest request.
-final class RangeStreamSender implements BlockingCall.Sender {
+record RangeStreamSender(
+        KeyValueOperations keyValues,
+        Range request,
+        boolean serializable,
+        Caller caller,
+        Output output)
+        implements BlockingCall.Sender {
     private static final int FIRST_KEYS = 10;
-
-    private final KeyValueOperations keyValues;
-    private final Range request;
-    private final boolean serializable;
-    private final Caller caller;
-    private final Output output;
 
     /// The client, and the target size of the messages.
     ///
@@ -44,19 +44,6 @@ final class RangeStreamSender implements BlockingCall.Sender {
             ChunkPool chunks,
             int messageBytes,
             UnaryOperator<KeySink> metered) {}
-
-    RangeStreamSender(
-            KeyValueOperations keyValues,
-            Range request,
-            boolean serializable,
-            Caller caller,
-            Output output) {
-        this.keyValues = keyValues;
-        this.request = request;
-        this.serializable = serializable;
-        this.caller = caller;
-        this.output = output;
-    }
 
     @Override
     public void send() throws StatusException {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.rpc.call.BlockingCall;
+import io.leme.store.rpc.call.BlockingSender;
 import io.leme.store.rpc.recipe.LockQueue.Position;
 import io.leme.wire.election.CampaignRequest;
 import io.leme.wire.election.CampaignResponse;
@@ -15,11 +16,14 @@ import io.leme.wire.election.ProclaimRequest;
 import io.leme.wire.election.ProclaimResponse;
 import io.leme.wire.election.ResignRequest;
 import io.leme.wire.election.ResignResponse;
+import io.leme.wire.kv.Event;
+import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
+import io.leme.wire.rpc.WatchCreateRequest;
 
 /// etcd's Election service: the owner of the oldest key under a name is the leader, and the value
 /// of the key is what the leader proclaims.
@@ -135,6 +139,81 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
     private static void requireLeader(boolean given) throws StatusException {
         if (!given) {
             throw BlockingCall.failure("\"leader\" field must be provided");
+        }
+    }
+
+    /// One observer of an election. Sends what the leader has proclaimed, each change of it, and
+    /// the same of the next leaders, until the client disconnects.
+    ///
+    /// Threads: [#send()] runs on a thread of its own. A slow client blocks it, and with it the
+    /// watcher from which it reads.
+    private static final class ElectionObserver implements BlockingCall.Sender {
+        private final LoopbackClient client;
+        private final LockQueue queue;
+        private final BlockingSender<LeaderResponse> sender;
+
+        private record Leader(ResponseHeader header, KeyValue kv) {}
+
+        ElectionObserver(
+                LoopbackClient client, LockQueue queue, StreamObserver<LeaderResponse> observer) {
+            this.client = client;
+            this.queue = queue;
+            this.sender = new BlockingSender<>(observer);
+        }
+
+        @Override
+        public void send() throws StatusException {
+            while (true) {
+                Leader leader = awaitLeader();
+                send(leader);
+                sendChanges(leader);
+            }
+        }
+
+        private Leader awaitLeader() throws StatusException {
+            RangeResponse oldest = client.range(queue.oldest());
+            if (oldest.getKvsCount() > 0) {
+                return new Leader(oldest.getHeader(), oldest.getKvs(0));
+            }
+            Leader[] found = new Leader[1];
+            client.watch(
+                    WatchCreateRequest.newBuilder()
+                            .setKey(queue.prefix())
+                            .setRangeEnd(queue.end())
+                            .setStartRevision(oldest.getHeader().getRevision())
+                            .build(),
+                    (header, event) -> {
+                        found[0] = new Leader(headerOf(event.getKv(), header), event.getKv());
+                        return event.getType() == Event.EventType.PUT;
+                    });
+            return found[0];
+        }
+
+        /// The header of a watch response has the revision of its last event. The key may have
+        /// changed again by then.
+        private static ResponseHeader headerOf(KeyValue kv, ResponseHeader header) {
+            return header.toBuilder().setRevision(kv.getModRevision()).build();
+        }
+
+        /// Sends each change of the leader's key until it is deleted.
+        private void sendChanges(Leader leader) throws StatusException {
+            client.watch(
+                    WatchCreateRequest.newBuilder()
+                            .setKey(leader.kv.getKey())
+                            .setStartRevision(leader.header.getRevision() + 1)
+                            .build(),
+                    (header, event) -> {
+                        boolean deleted = event.getType() == Event.EventType.DELETE;
+                        if (!deleted) {
+                            send(new Leader(header, event.getKv()));
+                        }
+                        return deleted;
+                    });
+        }
+
+        private void send(Leader leader) throws StatusException {
+            sender.send(
+                    LeaderResponse.newBuilder().setHeader(leader.header).setKv(leader.kv).build());
         }
     }
 }

@@ -10,11 +10,16 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.leme.store.telemetry.CallCounter;
+import io.leme.store.telemetry.Labels;
 import io.leme.store.telemetry.Metrics;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 
 /// Counts calls by method and status code. Each method has its series from the start.
 public final class CallMetrics implements ServerInterceptor {
@@ -112,5 +117,87 @@ public final class CallMetrics implements ServerInterceptor {
             case DATA_LOSS -> "DataLoss";
             case UNAUTHENTICATED -> "Unauthenticated";
         };
+    }
+
+    /// Counts calls by the client version that their metadata states (etcd:
+    /// `client_requests_total`). The number of versions that are counted separately is bounded,
+    /// since a client may send any text.
+    ///
+    /// Threads: any.
+    static final class ClientVersions {
+        private static final Metadata.Key<String> VERSION =
+                Metadata.Key.of("client-api-version", Metadata.ASCII_STRING_MARSHALLER);
+
+        private static final String UNKNOWN = "unknown";
+        private static final String OTHER = "other";
+        private static final int MAX_VERSIONS = 50;
+        private static final int MAX_VERSION_LENGTH = 100;
+
+        private final Map<String, LongAdder> unary = new ConcurrentHashMap<>();
+        private final Map<String, LongAdder> streams = new ConcurrentHashMap<>();
+
+        void count(boolean isUnary, Metadata metadata) {
+            String stated = metadata.get(VERSION);
+            count(isUnary ? unary : streams, stated == null ? UNKNOWN : stated);
+        }
+
+        private static void count(Map<String, LongAdder> counts, String version) {
+            LongAdder known = counts.get(version);
+            if (known == null) {
+                boolean fits =
+                        counts.size() < MAX_VERSIONS && version.length() <= MAX_VERSION_LENGTH;
+                String kept = fits ? version : OTHER;
+                known = counts.computeIfAbsent(kept, fresh -> new LongAdder());
+            }
+            known.increment();
+        }
+
+        void addTo(Map<Labels, Number> totals) {
+            addTo(totals, "unary", unary);
+            addTo(totals, "stream", streams);
+        }
+
+        private static void addTo(
+                Map<Labels, Number> totals, String type, Map<String, LongAdder> counts) {
+            counts.forEach((version, count) ->
+                    totals.put(
+                            Labels.of("type", type).and("client_api_version", version),
+                            count.sum()));
+        }
+    }
+
+    /// Counts the ended calls of one method by status code. As in etcd, each code has its series
+    /// from the start, because `rate()` misses the first increase of a series that appears with it.
+    ///
+    /// Threads: any.
+    private static final class HandledCalls {
+        private final Map<Status.Code, LongAdder> counts = new EnumMap<>(Status.Code.class);
+        private final String type;
+        private final String service;
+        private final String method;
+
+        HandledCalls(String type, String service, String method) {
+            this.type = type;
+            this.service = service;
+            this.method = method;
+            for (Status.Code code : Status.Code.values()) {
+                counts.put(code, new LongAdder());
+            }
+        }
+
+        void count(Status status) {
+            Objects.requireNonNull(counts.get(status.getCode())).increment();
+        }
+
+        void addTo(Map<Labels, Number> series) {
+            counts.forEach((code, count) -> series.put(labels(code), count.doubleValue()));
+        }
+
+        private Labels labels(Status.Code code) {
+            return Labels.of("grpc_code", CallMetrics.name(code))
+                    .and("grpc_method", method)
+                    .and("grpc_service", service)
+                    .and("grpc_type", type);
+        }
     }
 }

@@ -6,6 +6,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
 import io.leme.common.top.TrafficMeter;
 import io.leme.store.rpc.call.OpenStreams;
 import io.leme.store.rpc.call.ServiceDefinitions;
@@ -83,5 +84,44 @@ public final class WatchService implements BindableService {
                 new ServerWatchStream(call, writer, hub, callers, timer, traffic);
         streams.add(opened);
         return opened;
+    }
+
+    /// Sends watch messages one by one through gRPC, for in-process calls.
+    private static final class GrpcWatchWriter implements WatchWriter {
+        private final ServerCall<?, WatchMessage> call;
+        private boolean headersSent;
+
+        GrpcWatchWriter(ServerCall<?, WatchMessage> call) {
+            this.call = call;
+        }
+
+        /// gRPC notifies the call's listener itself when the client is ready and when the call
+        /// ends.
+        @Override
+        public void start(Runnable ready, Runnable broken) {
+            call.setOnReadyThreshold(READY_BYTES);
+        }
+
+        @Override
+        public boolean isReady() {
+            return call.isReady();
+        }
+
+        @Override
+        public void send(WatchMessage message) {
+            if (!headersSent) {
+                headersSent = true;
+                call.sendHeaders(new Metadata());
+            }
+            call.sendMessage(message);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void end(Status status) {
+            call.close(status, new Metadata());
+        }
     }
 }

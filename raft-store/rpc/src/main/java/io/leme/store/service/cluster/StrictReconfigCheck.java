@@ -8,13 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// Refuses changes of the members that would endanger the quorum, as etcd does with
 /// `--strict-reconfig-check`. As there, a member counts as started when it has a name.
-final class StrictReconfigCheck {
-    private final MemberProbe probe;
-
-    StrictReconfigCheck(MemberProbe probe) {
-        this.probe = probe;
-    }
-
+record StrictReconfigCheck(MemberProbe probe) {
     /// The voters must be a quorum of one more, except that a single one may always grow.
     CompletableFuture<Optional<StoreError>> refusalToAdd(
             List<MemberRecord> members, boolean asLearner) {

@@ -153,4 +153,20 @@ public final class MaintenanceOperations {
         String kind = alarm.kind().etcdName();
         return "memberID:" + Long.toUnsignedString(alarm.member()) + " alarm:" + kind + " ";
     }
+
+    /// The status of this member (etcd: `StatusResponse`). Sizes are in bytes; `leader` is 0 when
+    /// none is known; `errors` are texts for people.
+    public record LocalMemberStatus(
+            long databaseSize,
+            long databaseSizeInUse,
+            long quota,
+            long leader,
+            long committedIndex,
+            long appliedIndex,
+            long term,
+            List<String> errors) {
+        public LocalMemberStatus {
+            errors = List.copyOf(errors);
+        }
+    }
 }

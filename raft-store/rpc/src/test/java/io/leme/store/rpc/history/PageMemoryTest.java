@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.BytePool;
 import io.leme.store.error.StoreError;
+import io.leme.store.rpc.history.HistoryService.PageMemory;
 import org.junit.jupiter.api.Test;
 
 final class PageMemoryTest {

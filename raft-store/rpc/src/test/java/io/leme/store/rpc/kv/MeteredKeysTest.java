@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.store.base.BytePool;
 import io.leme.store.base.Bytes;
 import io.leme.store.error.StoreError;
+import io.leme.store.rpc.kv.RangeHandler.MeteredKeys;
 import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

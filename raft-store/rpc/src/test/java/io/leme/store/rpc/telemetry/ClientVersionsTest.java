@@ -3,6 +3,7 @@ package io.leme.store.rpc.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Metadata;
+import io.leme.store.rpc.telemetry.CallMetrics.ClientVersions;
 import io.leme.store.telemetry.Labels;
 import java.util.HashMap;
 import java.util.Map;

@@ -21,14 +21,9 @@ import javax.naming.directory.InitialDirContext;
 ///
 /// Unlike etcd, it does not leave out a target whose name has no address yet, because members that
 /// start at different times would then disagree on their cluster.
-final class SrvDiscovery {
-    private final String servers;
-
-    /// @param servers `dns:` for those of the system, or `dns://host:port`
-    SrvDiscovery(String servers) {
-        this.servers = servers;
-    }
-
+///
+/// @param servers `dns:` for those of the system, or `dns://host:port`
+record SrvDiscovery(String servers) {
     /// Returns the members in the syntax of `--initial-cluster`. This member is the one with the
     /// address of one of its URLs; the others are named by their hosts and ports, until they have
     /// started.

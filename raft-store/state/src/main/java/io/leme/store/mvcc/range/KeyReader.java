@@ -3,6 +3,7 @@ package io.leme.store.mvcc.range;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.mvcc.cache.LatestVersionCache;
+import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.LifetimeRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
@@ -106,5 +107,33 @@ public final class KeyReader {
 
     private Cursor live(KeyInterval range) {
         return rows.cursor(Table.LIVE, range.from(), range.upperBound().orElse(null));
+    }
+
+    /// Iterates over the latest versions of keys, which are one row of `live` each.
+    private record LatestCursor(Cursor live, Reader rows) implements KeyCursor {
+        @Override
+        public boolean next() {
+            return live.next();
+        }
+
+        @Override
+        public Bytes key() {
+            return live.key();
+        }
+
+        @Override
+        public StoredVersion version() {
+            return StoredVersion.of(live.value(), rows);
+        }
+
+        @Override
+        public void passTo(KeySink sink) {
+            StoredVersion.passTo(live.key(), live.value(), rows, sink);
+        }
+
+        @Override
+        public void close() {
+            live.close();
+        }
     }
 }

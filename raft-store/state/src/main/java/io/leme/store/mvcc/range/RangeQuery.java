@@ -281,4 +281,40 @@ public final class RangeQuery {
             return true;
         }
     }
+
+    /// Passes keys on with empty values, and reads no separate value.
+    private record KeysOnlySink(KeySink target) implements KeySink {
+        private static final ByteBuffer NO_VALUE = ByteBuffer.allocate(0);
+
+        @Override
+        public void take(
+                Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
+            target.take(key, NO_VALUE.duplicate(), create, mod, version, lease);
+        }
+
+        @Override
+        public void take(Bytes key, StoredVersion version) {
+            take(
+                    key,
+                    NO_VALUE,
+                    version.create(),
+                    version.mod(),
+                    version.version(),
+                    version.lease());
+        }
+    }
+
+    /// Passes keys on with the lengths of their values, and reads no separate value.
+    private record ValueSizeSink(ObjIntConsumer<Bytes> target) implements KeySink {
+        @Override
+        public void take(
+                Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
+            target.accept(key, value.remaining());
+        }
+
+        @Override
+        public void take(Bytes key, StoredVersion version) {
+            target.accept(key, version.valueBytes());
+        }
+    }
 }

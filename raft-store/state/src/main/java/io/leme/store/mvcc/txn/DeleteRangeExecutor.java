@@ -15,17 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /// Executes a range deletion, alone or as an operation of a transaction.
-final class DeleteRangeExecutor {
-    private final KeyReader keys;
-    private final Mutation mutation;
-    private final MemoryLimit limit;
-
-    DeleteRangeExecutor(KeyReader keys, Mutation mutation, MemoryLimit limit) {
-        this.keys = keys;
-        this.mutation = mutation;
-        this.limit = limit;
-    }
-
+record DeleteRangeExecutor(KeyReader keys, Mutation mutation, MemoryLimit limit) {
     /// The result's revision is the new one as soon as the command has changed anything, here or in
     /// an earlier operation.
     Result.Deleted run(DeleteRange delete) {

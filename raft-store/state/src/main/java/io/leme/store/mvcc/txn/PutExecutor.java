@@ -12,15 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Executes a put, alone or as an operation of a transaction.
-final class PutExecutor {
-    private final KeyReader keys;
-    private final Mutation mutation;
-
-    PutExecutor(KeyReader keys, Mutation mutation) {
-        this.keys = keys;
-        this.mutation = mutation;
-    }
-
+record PutExecutor(KeyReader keys, Mutation mutation) {
     Result.PutDone run(Put put) {
         StoredVersion current = keys.latest(put.key());
         StoredVersion kept = put.ignoreValue() || put.ignoreLease() ? kept(put, current) : current;

@@ -8,6 +8,7 @@ import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -400,6 +401,57 @@ public final class MemTableBackend implements Backend {
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Writes an immutable memtable to the engine, sorted and in one batch.
+    ///
+    /// @param generation of the engine after the batch, for [PointLookupCache]
+    private record FlushJob(MemTable rows, long generation) {
+        void run(Backend engine, PointLookupCache cache) {
+            Batch batch = engine.newLargeBatch(rows.bytes());
+            for (Table table : Table.values()) {
+                for (int row : rows.sortedIndex(table).upTo(rows.rowCount())) {
+                    ByteBuffer value = rows.value(row);
+                    if (value == null) {
+                        batch.delete(table, rows.key(row));
+                    } else {
+                        batch.put(table, rows.keyBuffer(row), value);
+                    }
+                    if (table == Table.LIVE) {
+                        cache.changed(rows.key(row), generation);
+                    }
+                }
+            }
+            engine.write(batch);
+        }
+    }
+
+    /// Collects changes for a [MemTableBackend] until they are written.
+    private static final class MemTableBatch implements Batch {
+        private final List<Change> changes = new ArrayList<>();
+
+        /// @param value null for a deletion
+        /// @param until null unless a range is deleted
+        record Change(Table table, Bytes key, @Nullable Bytes value, @Nullable Bytes until) {}
+
+        @Override
+        public void put(Table table, Bytes key, Bytes value) {
+            changes.add(new Change(table, key, value, null));
+        }
+
+        @Override
+        public void delete(Table table, Bytes key) {
+            changes.add(new Change(table, key, null, null));
+        }
+
+        @Override
+        public void deleteRange(Table table, Bytes from, Bytes until) {
+            changes.add(new Change(table, from, null, until));
+        }
+
+        List<Change> changes() {
+            return changes;
         }
     }
 }
