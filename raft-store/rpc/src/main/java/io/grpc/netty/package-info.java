@@ -1,3 +1,2 @@
-/// Code that needs package-private classes of gRPC's Netty transport. Called by
-/// `io.leme.store.rpc.http2` only.
+/// Code that needs package-private classes of gRPC's Netty transport.
 package io.grpc.netty;

@@ -54,7 +54,7 @@ public final class ByteInput {
         long count = varint();
         if (count < 0 || count > buffer.remaining()) {
             throw new MalformedBytesException(
-                    "%d things announced, %d bytes left".formatted(count, buffer.remaining()));
+                    "%d elements declared, %d bytes left".formatted(count, buffer.remaining()));
         }
         return (int) count;
     }

@@ -7,8 +7,8 @@ import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import java.util.List;
 
-/// Who caused a command: the store's own user, and what the caller has said about the one for whom
-/// it acts. Each text may be empty. Nothing in it decides about access.
+/// The origin of a command: the store's user, and the end user as the caller reports it. Each text
+/// may be empty. Nothing in it decides about access.
 ///
 /// It is kept in its encoding, because members copy it from the log to their rows without looking
 /// at it. The encoding is frozen: the six texts in the order of [#of], each with its length, or no

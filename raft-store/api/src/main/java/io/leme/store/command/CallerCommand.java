@@ -9,7 +9,7 @@ package io.leme.store.command;
 public record CallerCommand(String user, long authRevision, Command command) implements Command {
     public CallerCommand {
         if (command instanceof CallerCommand) {
-            throw new IllegalArgumentException("a command has one caller");
+            throw new IllegalArgumentException("nested caller commands");
         }
     }
 }

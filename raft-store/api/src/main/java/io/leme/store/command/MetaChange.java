@@ -2,7 +2,7 @@ package io.leme.store.command;
 
 import java.util.List;
 
-/// A change of what a state records about itself. Only members propose it, never a client.
+/// A change of the state's metadata. Only members propose it, never a client.
 public sealed interface MetaChange extends Command {
     /// Raises the format of the state. It has no effect if the cluster has a member that is not
     /// among `members`, because that one was added later and may not know the format.

@@ -5,9 +5,6 @@
 /// that depends on clocks, randomness or configuration is decided before an envelope is encoded, so
 /// applying it is a pure function of state and envelope. That includes its time, and the
 /// [io.leme.store.command.Author] of each command.
-///
-/// Used by `rpc` and `service`, which create commands, by `consensus`, which proposes them, and by
-/// `apply`, which executes them.
 @NullMarked
 package io.leme.store.command;
 

@@ -51,8 +51,8 @@ public enum StoreError {
     NO_ROOM_FOR_ANSWER(
             RESOURCE_EXHAUSTED,
             NOT_NOW,
-            "not enough memory for so large an answer, read fewer keys at once with a limit"
-                    + " (--limit) and go on behind the last one"),
+            "not enough memory for the response, read fewer keys at once with a limit"
+                    + " (--limit) and continue after the last one"),
     LEASE_NOT_FOUND(NOT_FOUND, BAD_REQUEST, "requested lease not found"),
     LEASE_EXISTS(FAILED_PRECONDITION, BAD_REQUEST, "lease already exists"),
     MEMBER_NOT_FOUND(NOT_FOUND, BAD_REQUEST, "member not found"),

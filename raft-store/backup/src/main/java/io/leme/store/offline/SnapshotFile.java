@@ -28,7 +28,7 @@ public record SnapshotFile(Path path) {
         long contentSize = size - DIGEST_BYTES;
         if (contentSize <= 0 || contentSize % BLOCK != 0) {
             throw new BadSnapshotException(
-                    path + " has no checksum at its end: it is no snapshot, or was cut short");
+                    path + " has no checksum at its end: it is not a snapshot, or was cut short");
         }
         MessageDigest digest = Digests.sha256();
         try (InputStream file = new BufferedInputStream(Files.newInputStream(path))) {

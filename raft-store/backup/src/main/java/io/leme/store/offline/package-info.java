@@ -5,8 +5,6 @@
 /// followed by its SHA-256. The content is an *archive*, a tar file of this store's state, or a
 /// *database* as etcd writes it. A data directory for a new cluster is built under a temporary
 /// name, read completely once, and then renamed.
-///
-/// Used by the main classes of the commands, and by `server` to import a directory of etcd.
 @NullMarked
 package io.leme.store.offline;
 

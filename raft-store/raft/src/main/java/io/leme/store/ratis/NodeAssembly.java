@@ -342,7 +342,7 @@ final class NodeAssembly {
             try {
                 threads.timer().execute(leadership::refresh);
             } catch (RejectedExecutionException e) {
-                LOG.debug("closing: nobody is told who leads");
+                LOG.debug("closing: a leader change is not reported");
             }
         }
 

@@ -76,7 +76,6 @@ final class RatisServer implements AutoCloseable {
             Transport transport,
             Supervisor supervisor)
             throws IOException {
-
         keepProcess();
         PeerPort port =
                 new PeerPort(
@@ -146,7 +145,6 @@ final class RatisServer implements AutoCloseable {
                     timeout::silenceEnded,
                     () -> TimeUnit.NANOSECONDS.toMillis(timeout.nanos()),
                     () -> voter.history() == Voter.History.INTACT);
-
             server.start();
             started = true;
             ApplyThread.waitWith(division, new StickySignal("apply", ticker));

@@ -15,10 +15,10 @@ import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// Tells whether a part of Raft hangs: it had work at the last look, and has not advanced since. A
-/// member without a quorum has no such part, because nothing is committed, and its threads go on.
+/// Detects a stalled part of Raft: one that had work at the last check, and has not advanced since.
+/// A member without a quorum has no such part, because nothing is committed, and its threads go on.
 ///
-/// Does nothing between two looks, and never waits. Threads: one at a time.
+/// Does nothing between two checks, and never waits. Threads: one at a time.
 final class StallDetector {
     private final List<Part> parts;
     private final Map<String, Long> busyAt = new HashMap<>();

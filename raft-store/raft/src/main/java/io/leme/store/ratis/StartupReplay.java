@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.CommitIndex;
 
-/// Has the entries up to the [AppliedMarker] applied again at the start, without a leader.
+/// Replays the entries up to the [AppliedMarker] at the start, without a leader.
 ///
 /// Test: `ReplicationTest`.
 final class StartupReplay {

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
-/// Makes way for the file of a Unix domain socket. Netty creates that file when it binds the
-/// socket, and deletes it when it closes the socket.
+/// Prepares the path of a Unix domain socket. Netty creates that file when it binds the socket, and
+/// deletes it when it closes the socket.
 final class UnixSocketFile {
     /// The limit of the JDK on Linux.
     private static final int MAX_PATH_BYTES = 106;

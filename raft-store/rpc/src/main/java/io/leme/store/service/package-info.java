@@ -5,7 +5,7 @@
 /// decided here, before a command is proposed.
 ///
 /// Every method returns a future at once and may be called on an event loop. Futures fail with
-/// [io.leme.store.error.StoreErrorException]. Called by `rpc`.
+/// [io.leme.store.error.StoreErrorException].
 @NullMarked
 package io.leme.store.service;
 

@@ -26,7 +26,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
-/// Makes a data directory in which to look at a backup: a snapshot of an etcd or of this store, the
+/// Creates a data directory for inspecting a backup: a snapshot of an etcd or of this store, the
 /// database of a stopped etcd, or an archive. Users and roles of the store are left out, because
 /// whoever has the file can read all of it, and so are its alarms, which would refuse requests. The
 /// file is only read.

@@ -114,7 +114,7 @@ public final class ClusterBootstrap {
             return settings;
         }
         LOG.info(
-                "going on as member {} of cluster {}, whose data is in {}",
+                "restarting as member {} of cluster {}, whose data is in {}",
                 Long.toHexString(owner.memberId()),
                 Long.toHexString(owner.clusterId()),
                 settings.member().dataDirectory());

@@ -37,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Wires and runs what follows the members of the cluster: the format they agree to, their clocks
+/// Runs the tasks that depend on the members of the cluster: the format they agree to, their clocks
 /// and addresses, Raft's membership, this member's vote, and its stop after it was removed.
 public final class MembershipTasks {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipTasks.class);

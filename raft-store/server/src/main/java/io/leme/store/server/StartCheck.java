@@ -13,8 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
-/// Tries the ports and keys of a member before its start does what lasts: registering with a
-/// discovery service, founding or forcing a cluster, moving the log, or voting. etcd opens its
+/// Checks the ports and keys of a member before its start makes permanent changes: registering with
+/// a discovery service, founding or forcing a cluster, moving the log, or voting. etcd opens its
 /// listeners first, with the same effect.
 public final class StartCheck {
     private StartCheck() {}

@@ -110,7 +110,7 @@ final class CommandAdmission {
                 case AuthChange change -> auth.refusalToAdminister(caller);
                 case MemberChange change -> auth.refusalToAdminister(caller);
                 case CallerCommand nested ->
-                        throw new IllegalStateException("a command has one caller");
+                        throw new IllegalStateException("nested caller commands");
                 case Compact compact -> Optional.empty();
                 // Members raise alarms themselves, without a caller.
                 case SwitchAlarm alarm ->

@@ -25,7 +25,7 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
 
     public StateRestore {
         if (revisionBump < 0) {
-            throw new IllegalArgumentException("a bump of " + revisionBump);
+            throw new IllegalArgumentException("negative revision bump: " + revisionBump);
         }
     }
 

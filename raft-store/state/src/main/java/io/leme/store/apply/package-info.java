@@ -11,9 +11,6 @@
 /// Invariants: an entry at or below the applied index is skipped, so replaying the log after a
 /// crash is harmless. Every failure other than a refused command (an entry that cannot be read,
 /// storage that fails, rows that contradict each other) is thrown, and the member stops.
-///
-/// Used by the Raft log, as its [io.leme.store.consensus.ReplicatedState], and by all readers, as
-/// the [io.leme.store.mvcc.ReadViewSource].
 @NullMarked
 package io.leme.store.apply;
 

@@ -10,8 +10,6 @@
 ///
 /// Every member keeps simple tokens in memory and expires them by its own clock. JSON web tokens
 /// are not stored.
-///
-/// Used by `apply`, which owns the state, and by `service`, which authenticates callers.
 @NullMarked
 package io.leme.store.auth;
 

@@ -3,9 +3,8 @@ package io.leme.store.lease;
 import io.leme.store.base.Ticker;
 import java.time.Duration;
 
-/// Tells that this process was paused a moment ago, for example by a collection of the heap.
-/// Renewals that arrived in time may then still wait unread in their sockets, so no lease may
-/// expire yet.
+/// Detects a recent pause of this process, such as a garbage collection. Renewals that arrived in
+/// time may then still wait unread in their sockets, so no lease may expire yet.
 ///
 /// The grace is counted in ticks, and a pause within it does not begin it again, so leases also
 /// expire on a member that pauses all the time.

@@ -4,8 +4,6 @@
 /// and the keys attached to it are replicated state, written by `apply`. Only the leader's clock
 /// decides when a lease expires; the leader then proposes to revoke it. So the tables hold no
 /// times.
-///
-/// Used by `mvcc` and `apply`, which change leases, and by `service`, which renews them.
 @NullMarked
 package io.leme.store.lease;
 

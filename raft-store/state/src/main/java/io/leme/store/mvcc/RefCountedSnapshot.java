@@ -2,9 +2,8 @@ package io.leme.store.mvcc;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// An [KeySpaceSnapshot] with a reference count. References are held by the publisher for the
-/// latest snapshot, by every open view, and by every running read. The last release closes the
-/// snapshot.
+/// A [KeySpaceSnapshot] with a reference count. References are held by the publisher for the latest
+/// snapshot, by every open view, and by every running read. The last release closes the snapshot.
 ///
 /// Threads: any.
 final class RefCountedSnapshot {

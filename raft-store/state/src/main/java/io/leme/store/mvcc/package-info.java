@@ -19,8 +19,7 @@
 /// the compact revision, which every read checks. The rows below it are removed from disk later,
 /// and no reply depends on when.
 ///
-/// Used by `apply`, which publishes, and by `service`, `watch` and `rpc`, which read. Nothing here
-/// depends on requests on the wire, on consensus or on time.
+/// Nothing here depends on requests on the wire, on consensus or on time.
 @NullMarked
 package io.leme.store.mvcc;
 

@@ -3,7 +3,7 @@ package io.leme.store.storage;
 import io.leme.store.base.Ticker;
 import java.time.Duration;
 
-/// Prevents that a resource, such as native memory, is closed while it is in use: closing waits
+/// Keeps a resource, such as native memory, from being closed while it is in use: closing waits
 /// until all users have left, and nobody can enter afterwards.
 ///
 /// Threads: any. Entering and leaving are cheap compared with an access to storage.

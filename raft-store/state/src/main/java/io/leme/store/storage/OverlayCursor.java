@@ -101,7 +101,7 @@ public final class OverlayCursor implements Cursor {
     @Override
     public Bytes key() {
         Bytes key = onBelow ? belowKey : onChange ? changedKey : null;
-        return Objects.requireNonNull(key, "the cursor stands on no row");
+        return Objects.requireNonNull(key, "the cursor has no current row");
     }
 
     @Override
@@ -109,7 +109,7 @@ public final class OverlayCursor implements Cursor {
         if (onBelow) {
             return below.value();
         }
-        return Objects.requireNonNull(changes.value(), "the cursor stands on no row");
+        return Objects.requireNonNull(changes.value(), "the cursor has no current row");
     }
 
     @Override

@@ -10,8 +10,7 @@
 /// - A [io.leme.store.storage.IndexedBatch] is a batch that can be read as if it were already
 ///   written.
 ///
-/// Used by `mvcc`, `lease`, `auth` and `apply`. The engine is `storage.rocksdb`, behind the
-/// memtables of `storage.memtable`.
+/// The engine is `storage.rocksdb`, behind the memtables of `storage.memtable`.
 @NullMarked
 package io.leme.store.storage;
 

@@ -432,11 +432,9 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    /// Large previous values are read only while a watcher wants them. The first such watcher may
-    /// still get revisions that were applied just before it came.
-    ///
-    /// The same events, read again if they lack previous values. As in etcd, they go without those
-    /// that are compacted by now.
+    /// Reads the events again if they lack previous values. Large ones are read only while a
+    /// watcher wants them, and the first such watcher may get revisions from just before it came.
+    /// As in etcd, they go without those that are compacted by now.
     private static RevisionEvents withPreviousValues(RevisionEvents events, ReadViewSource views) {
         if (!events.lacksPrevious()) {
             return events;

@@ -12,12 +12,11 @@
 /// slowly costs a bounded amount of memory, because its watchers become unsynced. The apply thread
 /// never waits for watchers.
 ///
-/// The way of an event: `WatchHub.changed` queues it for the event loop, the index of synced
+/// The path of an event: `WatchHub.changed` queues it for the event loop, the index of synced
 /// watchers finds who receives it, it is encoded once, and goes to the sink of each stream or into
 /// its send queue.
 ///
-/// All state belongs to the hub's thread; other threads queue tasks for it. Called by `rpc.watch`
-/// for clients, and by the listener of the state machine for changes.
+/// All state belongs to the hub's thread; other threads queue tasks for it.
 @NullMarked
 package io.leme.store.watch;
 

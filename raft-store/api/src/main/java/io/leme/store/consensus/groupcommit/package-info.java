@@ -1,7 +1,7 @@
 /// Group commit: many commands share one log entry, because an entry has a fixed cost, a sync and a
 /// round of messages on every member.
 ///
-/// [GroupCommit] is the way of every write: it queues a command, encodes a *batch* of them into one
+/// [GroupCommit] handles every write: it queues a command, encodes a *batch* of them into one
 /// *envelope*, submits that to the [io.leme.store.consensus.EntryLog], and completes the callers
 /// when this member has applied the entry. Each command keeps its own result and error.
 ///
@@ -11,9 +11,7 @@
 /// - [EntryPacing] decides when an entry leaves, and [WatchBackpressure] holds small ones back for
 ///   very many slow watchers. A single caller is never delayed.
 ///
-/// The services call it through [io.leme.store.consensus.Proposer], the state machine reports
-/// applied entries to it, and the leader batches the envelopes of all members once more
-/// (`ratis.append`).
+/// The leader batches the envelopes of all members once more (`ratis.append`).
 @NullMarked
 package io.leme.store.consensus.groupcommit;
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a timeline must hold, so that a missing base or last segment is noticed. The leader
+/// The manifest of a timeline, by which a missing base or last segment is noticed. The leader
 /// replaces it every few seconds, also while nothing changes. The timeline may hold later pieces.
 ///
 /// @param end the last entry that was archived

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a [Head] records so that nothing depends on a clock being right. It follows the other
-/// fields, where earlier releases ignore it. Their heads have none.
+/// The fields of a [Head] that make it independent of the wall clock. It follows the other fields,
+/// where earlier releases ignore it. Their heads have none.
 ///
 /// @param baseAgesMillis for each base of the head, how long leaders have run since it was written,
 ///   by their monotonic clocks

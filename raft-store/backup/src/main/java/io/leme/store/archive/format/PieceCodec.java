@@ -14,7 +14,8 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes that all pieces share. Numbers are big-endian, and a text has a length of two bytes.
+/// The file format that all pieces share. Numbers are big-endian, and a text has a length of two
+/// bytes.
 ///
 /// ```
 /// "LEMEARCH"  version (1 byte)  name  key id     the header
@@ -113,7 +114,7 @@ final class PieceCodec {
     /// Returns the id of the key.
     private static String readHeader(String name, DataInputStream in) throws IOException {
         if (in.readLong() != MAGIC) {
-            throw new IOException("it is no piece of an archive");
+            throw new IOException("it is not an archive file");
         }
         int version = in.readUnsignedByte();
         if (version != VERSION) {

@@ -4,8 +4,6 @@
 /// history of one cluster. Its objects are *pieces*: bases, segments and heads.
 /// [io.leme.store.archive.format.Catalog] lists them, and [io.leme.store.archive.format.Pieces]
 /// writes and reads them. Segments may overlap, and then hold equal entries.
-///
-/// Used by `writer` and `restore`.
 @NullMarked
 package io.leme.store.archive.format;
 

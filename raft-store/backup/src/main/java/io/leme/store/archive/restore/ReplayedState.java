@@ -69,7 +69,8 @@ final class ReplayedState implements AutoCloseable {
         }
         if (!state.applied().equals(named) || state.position().revision() != base.revision()) {
             state.close();
-            throw new BadPieceException(base.toString(), "holds another state than its name says");
+            throw new BadPieceException(
+                    base.toString(), "holds a state that does not match its name");
         }
         return state;
     }

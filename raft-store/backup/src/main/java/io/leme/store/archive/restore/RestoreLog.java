@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// Tells the operator what is being read. Used by one thread.
+/// Reports the progress of a restore. Used by one thread.
 public final class RestoreLog {
     private static final long PROGRESS_NANOS = Duration.ofSeconds(2).toNanos();
 

@@ -3,8 +3,6 @@
 /// Both unpack a base and apply the log entries after it with the store's own `Applier`, so they
 /// reach what the members had. A piece that can't be used is always named. A restore goes on only
 /// if other pieces lead to the same state, and never ends at an earlier moment than was asked for.
-///
-/// Used by the commands of `leme snapshot`, and by `server` to look into a backup.
 @NullMarked
 package io.leme.store.archive.restore;
 

@@ -7,7 +7,7 @@ import io.leme.store.archive.format.Pieces;
 import io.leme.store.base.Ticker;
 import java.util.concurrent.Executor;
 
-/// What the parts of the writer share.
+/// The dependencies that the parts of the writer share.
 ///
 /// @param background runs one task at a time, away from the thread that writes segments
 record ArchiveAccess(

@@ -2,7 +2,7 @@ package io.leme.store.archive.writer;
 
 import java.time.Duration;
 
-/// What is written and kept.
+/// The archive's settings for writing and retention.
 ///
 /// @param retention how far back every moment can be restored; zero for ever
 /// @param baseInterval between two bases, if the state has changed

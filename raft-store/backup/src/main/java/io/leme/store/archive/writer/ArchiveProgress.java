@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How far the archive is, and what has gone wrong, for metrics and the log. Thread-safe.
+/// The progress and the failures of archiving, for metrics and the log. Thread-safe.
 public final class ArchiveProgress {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveProgress.class);
     private static final long WARN_EVERY_MILLIS = Duration.ofMinutes(1).toMillis();

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a member does for the archive once a second. The leader writes it. A follower reads how far
-/// it is, to keep the rest of the log for the time when it leads. Used by one thread.
+/// The archiving step that a member runs once a second. The leader writes it. A follower reads how
+/// far it is, to keep the rest of the log for the time when it leads. Used by one thread.
 final class ArchiveRounds {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveRounds.class);
     private static final long FOLLOW_MILLIS = 10_000;

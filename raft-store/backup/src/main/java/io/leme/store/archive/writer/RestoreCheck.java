@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Checks that the bucket has what a head promises. Each run lists the pieces that the last moment
-/// needs, and reads the next few of its segments. Reading its base again, and listing the whole
-/// retention, each take a hundredth of the time at most. Used by one thread at a time.
+/// Checks that the bucket has the pieces that a head requires. Each run lists the pieces that the
+/// last moment needs, and reads the next few of its segments. Reading its base again, and listing
+/// the whole retention, each take a hundredth of the time at most. Used by one thread at a time.
 final class RestoreCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreCheck.class);
     private static final int REST_FACTOR = 100;

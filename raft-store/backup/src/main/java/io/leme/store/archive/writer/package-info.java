@@ -15,8 +15,6 @@
 /// - Pieces are deleted only before a base that was read and is older than the retention, and after
 ///   a head was written that does not need them.
 /// - Periods and ages are measured by the monotonic clock.
-///
-/// Called by `server`.
 @NullMarked
 package io.leme.store.archive.writer;
 

@@ -28,7 +28,7 @@ public final class BoltFile {
             Meta meta =
                     Meta.newest(content)
                             .orElseThrow(() ->
-                                    new BadSnapshotException(path + " is no snapshot of etcd"));
+                                    new BadSnapshotException(path + " is not an etcd snapshot"));
             return new BoltFile(content, meta);
         }
     }
@@ -48,7 +48,8 @@ public final class BoltFile {
         MemorySegment first = content.asSlice(offset, meta.pageSize());
         Page page = new Page(content.asSlice(offset, (1 + Page.overflow(first)) * meta.pageSize()));
         if (page.id() != id) {
-            throw new BadSnapshotException("the database is damaged: page " + id + " is another");
+            throw new BadSnapshotException(
+                    "the database is damaged: page " + id + " has a wrong id");
         }
         return page;
     }

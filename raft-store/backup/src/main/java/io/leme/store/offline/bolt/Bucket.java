@@ -89,7 +89,7 @@ public final class Bucket {
 
         void visit(Page page, int depth) throws IOException {
             if (depth > MAX_DEPTH) {
-                throw new BadSnapshotException("the database is damaged: its pages form a circle");
+                throw new BadSnapshotException("the database is damaged: its pages form a cycle");
             }
             count(Meta.HEADER_BYTES + (long) page.count() * Page.ELEMENT_BYTES);
             switch (page.flags()) {
@@ -105,7 +105,7 @@ public final class Bucket {
                 }
                 default ->
                         throw new BadSnapshotException(
-                                "the database is damaged: page %d is no page of a tree"
+                                "the database is damaged: page %d is not a branch or leaf"
                                         .formatted(page.id()));
             }
         }

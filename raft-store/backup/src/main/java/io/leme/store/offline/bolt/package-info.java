@@ -5,8 +5,6 @@
 /// and leaf pages, identified by its root page. A leaf page holds rows sorted by key. A row can be
 /// a nested bucket, and small ones are stored inside the row. A page that needs more space
 /// continues in the overflow pages after it. Numbers are little-endian.
-///
-/// Used by `offline.etcd`.
 @NullMarked
 package io.leme.store.offline.bolt;
 

@@ -94,8 +94,7 @@ final class AuthBucketReader {
                     case READ -> Kind.READ;
                     case WRITE -> Kind.WRITE;
                     case READWRITE -> Kind.READ_WRITE;
-                    case UNRECOGNIZED ->
-                            throw new BadSnapshotException("a permission of no known kind");
+                    case UNRECOGNIZED -> throw new BadSnapshotException("unknown permission type");
                 };
         return new Permission(
                 kind, new KeyInterval(bytes(permission.getKey()), bytes(permission.getRangeEnd())));

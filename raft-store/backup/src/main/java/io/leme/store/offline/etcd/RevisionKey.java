@@ -12,7 +12,7 @@ record RevisionKey(long main, long sub, boolean deletion) {
     static RevisionKey of(Bytes row) throws BadSnapshotException {
         boolean isDeletion = row.length() == BYTES + 1 && row.at(BYTES) == 't';
         if ((row.length() != BYTES && !isDeletion) || row.at(Long.BYTES) != '_') {
-            throw new BadSnapshotException("the database is damaged: no revision: " + row);
+            throw new BadSnapshotException("the database is damaged: invalid revision: " + row);
         }
         var input = new ByteInput(row);
         long main = input.fixed64();

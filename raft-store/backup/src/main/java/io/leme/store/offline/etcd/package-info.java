@@ -4,9 +4,6 @@
 ///
 /// This package reads and writes bbolt files and the protobuf messages in them. Tests compare
 /// etcd's own checksum over all keys (HashKV) before and after the conversion.
-///
-/// Used by `leme import etcd-snapshot` and `leme snapshot`, and by `server` for the snapshots of a
-/// running member.
 @NullMarked
 package io.leme.store.offline.etcd;
 

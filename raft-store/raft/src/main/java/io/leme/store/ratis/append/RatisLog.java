@@ -171,8 +171,8 @@ public final class RatisLog implements EntryLog {
                 : new Outcome.Unknown(String.valueOf(cause));
     }
 
-    /// Encodes the [Outcome] of a forwarded entry for the member that has forwarded it: one byte for
-    /// its kind, then the reason.
+    /// Encodes the [Outcome] of a forwarded entry for the member that has forwarded it: one byte
+    /// for its kind, then the reason.
     static final class OutcomeCodec {
         private OutcomeCodec() {}
 
@@ -186,7 +186,7 @@ public final class RatisLog implements EntryLog {
 
         static Outcome decode(byte[] frame) {
             if (frame.length == 0) {
-                return new Outcome.Unknown("an empty answer of the leader");
+                return new Outcome.Unknown("an empty response from the leader");
             }
             String why = new String(frame, 1, frame.length - 1, UTF_8);
             return switch (frame[0]) {

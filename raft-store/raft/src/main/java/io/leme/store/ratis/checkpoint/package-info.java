@@ -5,8 +5,6 @@
 /// the leader, and [CheckpointSender] streams the bytes that the follower lacks, and holds the log
 /// until it has caught up. A checkpoint is complete, checked and on disk before the follower's log
 /// is deleted.
-///
-/// Called by the state machine of `ratis`.
 @NullMarked
 package io.leme.store.ratis.checkpoint;
 

@@ -147,7 +147,7 @@ public record RatisSettings(
         public Retention {
             if (flushEveryEntries < 10 || keepEntries < 0 || segmentBytes < 4096) {
                 throw new IllegalArgumentException(
-                        "a log must keep something: every %d, keep %d, segments of %d bytes"
+                        "invalid log retention: every %d, keep %d, segments of %d bytes"
                                 .formatted(flushEveryEntries, keepEntries, segmentBytes));
             }
         }

@@ -63,7 +63,7 @@ public final class LeadershipHandover {
         successor(voter -> true)
                 .ifPresentOrElse(
                         this::transferAndWait,
-                        () -> LOG.info("leadership not given: no other voter is heard"));
+                        () -> LOG.info("leadership not transferred: no other voter responds"));
     }
 
     /// The best successor among the voters that `mayLead`. Empty if this member doesn't lead, or
@@ -113,9 +113,9 @@ public final class LeadershipHandover {
     private void transferAndWait(RaftPeerId successor) {
         try {
             transferTo(successor, aliveNanos()).run(electionTimeout).join();
-            LOG.info("leadership given to {}", successor);
+            LOG.info("leadership transferred to {}", successor);
         } catch (CompletionException failed) {
-            LOG.info("leaving without having given the leadership to {}", successor);
+            LOG.info("stopping without a leadership transfer to {}", successor);
         }
     }
 }

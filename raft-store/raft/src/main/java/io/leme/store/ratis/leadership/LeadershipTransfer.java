@@ -74,7 +74,7 @@ final class LeadershipTransfer {
                     if (failure == null) {
                         return null;
                     }
-                    LOG.warn("leadership not given to {}: {}", successor, refusal);
+                    LOG.warn("leadership not transferred to {}: {}", successor, refusal);
                     throw failure instanceof StoreErrorException known
                             ? known
                             : new StoreErrorException(StoreError.TRANSFER_TIMEOUT);
@@ -107,7 +107,7 @@ final class LeadershipTransfer {
         if (!silent.getAsBoolean()) {
             return false;
         }
-        refusal = "it is not heard";
+        refusal = "it does not respond";
         done.completeExceptionally(new StoreErrorException(StoreError.TRANSFER_TIMEOUT));
         return true;
     }

@@ -1,6 +1,6 @@
 package io.leme.store.ratis.log;
 
-/// Tells a forced new cluster from the one that it has left, by their terms.
+/// Distinguishes a forced new cluster from the original one, by their terms.
 ///
 /// Both have the same cluster id, and the old one may have added members that the survivor has
 /// never heard of. So the new one begins a *generation*: a range of terms that the old one cannot

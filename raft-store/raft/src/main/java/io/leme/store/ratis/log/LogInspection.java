@@ -72,7 +72,7 @@ public final class LogInspection {
             next = 1 + (segment.last().isPresent() ? closed(segment) : open(segment));
         }
         if (!segments.isEmpty() && (next <= durable.index() || contradictsState)) {
-            LOG.info("the state stands for the log, which ends with entry {}", next - 1);
+            LOG.info("deleting the log, which the state supersedes; last entry {}", next - 1);
             // The last one first: after a crash the rest still begins where the log did, and is
             // deleted at the next start.
             for (Segment segment : segments.reversed()) {
@@ -113,7 +113,7 @@ public final class LogInspection {
         long last = segment.last().orElseThrow();
         if (scan.damaged() || scan.lastIndex() != last) {
             throw new UnusableLogException(
-                    "%s is damaged at byte %d: whole up to entry %d of %d; %s"
+                    "%s is damaged at byte %d: intact up to entry %d of %d; %s"
                             .formatted(
                                     segment.file(),
                                     scan.intactBytes(),
@@ -149,7 +149,7 @@ public final class LogInspection {
         }
         cut(segment.file(), scan.intactBytes());
         LOG.warn(
-                "cut a torn write off the log: {} now ends with entry {}, at byte {}",
+                "truncated a torn write in the log: {} now ends with entry {}, at byte {}",
                 segment.file(),
                 scan.lastIndex(),
                 scan.intactBytes());

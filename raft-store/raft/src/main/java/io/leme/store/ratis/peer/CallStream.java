@@ -98,7 +98,10 @@ final class CallStream implements StreamListener {
         ByteBuffer reply = ByteBuffer.wrap(numbered);
         long number = reply.getLong();
         if (!reply.hasRemaining()) {
-            fail(number, new StreamException(GrpcCode.UNKNOWN, "the call has failed there"), true);
+            fail(
+                    number,
+                    new StreamException(GrpcCode.UNKNOWN, "the call failed on the peer"),
+                    true);
             return;
         }
         PendingCall call = pending.remove(number);

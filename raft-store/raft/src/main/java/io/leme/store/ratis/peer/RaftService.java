@@ -107,7 +107,7 @@ record RaftService(RaftServer.Division division, RaftCallFilter filter, AppendSe
         try {
             return LearnerVote.cast(division, request, () -> DefendedEntry.of(division));
         } catch (IOException notSaved) {
-            LOG.warn("a vote could not be kept: {}", notSaved.toString());
+            LOG.warn("cannot save a vote: {}", notSaved.toString());
             throw notSaved;
         }
     }

@@ -174,8 +174,7 @@ public final class RatisReadIndex implements ReadIndex {
         /// @throws IllegalArgumentException if these bytes are no request
         static ReadIndexRequest decode(byte[] bytes) {
             if (bytes.length != 2 * Long.BYTES) {
-                throw new IllegalArgumentException(
-                        "a read index request names a member and a term");
+                throw new IllegalArgumentException("malformed read index request");
             }
             ByteBuffer fields = ByteBuffer.wrap(bytes);
             return new ReadIndexRequest(fields.getLong(), fields.getLong());

@@ -3,8 +3,6 @@
 /// [RatisReadIndex] asks the leader for the last entry that may be committed, once for all callers
 /// that wait ([ReadIndexBatcher]), and lets them read when this member has applied that entry
 /// ([AppliedIndex]). The leader confirms that it still leads after the request.
-///
-/// Called by the services through [io.leme.store.consensus.ReadIndex].
 @NullMarked
 package io.leme.store.ratis.read;
 

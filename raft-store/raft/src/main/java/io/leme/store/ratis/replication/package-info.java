@@ -1,4 +1,4 @@
-/// The log on its way from the leader to a follower, on both sides.
+/// Log replication from the leader to a follower, on both sides.
 ///
 /// The leader has an [InlineLogAppender] for each follower, which sends entries and heartbeats, and
 /// tells of commits ([CommitNotifier]). On the follower, an [AppendService] passes them to Ratis.
@@ -7,8 +7,6 @@
 ///
 /// Some classes here close a gap of Ratis 3.3.0. Each says what would go wrong without it, and
 /// which test shows that.
-///
-/// Used by `peer` and `leadership`.
 @NullMarked
 package io.leme.store.ratis.replication;
 

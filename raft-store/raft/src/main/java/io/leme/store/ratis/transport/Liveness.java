@@ -8,7 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out that a connection is broken although the system does not say so.
+/// Detects a broken connection that the operating system has not reported.
 ///
 /// After a partition of the network, TCP recovers only with its next retransmission, which can be
 /// minutes later. So a quiet connection is pinged, replaced after [#SILENT_INTERVALS], and closed

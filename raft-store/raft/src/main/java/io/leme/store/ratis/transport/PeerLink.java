@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// The way to one member: dials a connection when a stream needs one.
+/// The outgoing connection to one member, dialled when a stream needs it.
 ///
 /// After a failed attempt, streams fail at once for a short pause. It does not grow, so that a
 /// member that comes back is reached soon.

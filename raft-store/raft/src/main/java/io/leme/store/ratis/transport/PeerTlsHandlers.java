@@ -120,7 +120,6 @@ public final class PeerTlsHandlers {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
-
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addAfter(pipeline.context(tls).name(), null, new FirstFailure(report))
                     .remove(this);

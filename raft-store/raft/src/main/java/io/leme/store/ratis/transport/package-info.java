@@ -7,8 +7,6 @@
 ///
 /// Any thread may send, and never waits or runs a listener by doing so. Listeners run on the event
 /// loop and must not block: what may block goes through [PeerStream#offload].
-///
-/// Used by `peer`, `replication` and `checkpoint`.
 @NullMarked
 package io.leme.store.ratis.transport;
 

@@ -5,7 +5,7 @@ import java.lang.management.ThreadMXBean;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitForSignal;
 
-/// The thread on which Ratis applies entries, which it keeps to itself.
+/// Gives access to Ratis' private thread that applies entries.
 public final class ApplyThread {
     private ApplyThread() {}
 

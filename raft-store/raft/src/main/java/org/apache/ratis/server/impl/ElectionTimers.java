@@ -13,7 +13,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
-/// Has a server use [ElectionTimer] and [LockedElection], and election timeouts that may change
+/// Makes a server use [ElectionTimer] and [LockedElection], and election timeouts that may change
 /// while it runs.
 ///
 /// Ratis 3.3.0 creates a timer each time a member becomes a follower, and reads the timeouts once,

@@ -6,7 +6,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// Puts configurations in force again that are still in the log.
+/// Restores configurations that Ratis has dropped although they are still in the log.
 ///
 /// A follower of Ratis 3.3.0 drops all configurations from the first entry of a message on, also
 /// when the message is a late copy and replaces nothing. It would count votes by older members than

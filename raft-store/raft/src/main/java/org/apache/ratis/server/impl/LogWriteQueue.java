@@ -3,7 +3,7 @@ package org.apache.ratis.server.impl;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.DataQueue;
 
-/// Tells how full the queue to the thread is that writes the log.
+/// Reports how full the queue of the thread that writes the log is.
 ///
 /// Ratis 3.3.0 waits for room in that queue while it holds the log's lock. Only the writing thread
 /// makes room, and that thread needs the same lock to reply for what it has written, for which it

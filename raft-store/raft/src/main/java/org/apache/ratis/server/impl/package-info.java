@@ -4,8 +4,7 @@
 /// docs/internals/ratis.md lists all gaps. [RatisInternals] alone looks private members up, and
 /// stops the start with another version of Ratis.
 ///
-/// Called by `io.leme.store.ratis` only. Patches that need no more than Ratis' public API are in
-/// `io.leme.store.ratis.replication`.
+/// Patches that need no more than Ratis' public API are in `io.leme.store.ratis.replication`.
 @NullMarked
 package org.apache.ratis.server.impl;
 

@@ -1,5 +1,5 @@
 /// The part of a patch of Ratis 3.3.0 that needs the package-private constructor of its storage.
 ///
-/// Installed by `org.apache.ratis.server.impl`, which has the other patches. `@NullMarked` is on
-/// the class, because here it would also mark the classes of Ratis, which take nulls.
+/// `org.apache.ratis.server.impl` has the other patches. `@NullMarked` is on the class, because
+/// here it would also mark the classes of Ratis, which take nulls.
 package org.apache.ratis.server.storage;

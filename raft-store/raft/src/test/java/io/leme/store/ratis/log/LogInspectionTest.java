@@ -161,7 +161,7 @@ class LogInspectionTest {
 
         assertThatThrownBy(() -> inspect(segment.getParent(), LogPosition.NONE))
                 .isInstanceOf(UnusableLogException.class)
-                .hasMessageContaining("whole up to entry 2 of 3");
+                .hasMessageContaining("intact up to entry 2 of 3");
     }
 
     @Test

@@ -6,8 +6,6 @@
 /// statuses in one place, with etcd's codes and texts. Calls that have to wait run on virtual
 /// threads of their own; a call between two services of the member goes through an in-process
 /// server.
-///
-/// Used by all packages with services, and by the port, which installs the interceptors.
 @NullMarked
 package io.leme.store.rpc.call;
 

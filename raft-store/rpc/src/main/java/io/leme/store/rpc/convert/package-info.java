@@ -2,7 +2,7 @@
 /// errors; the conversion of requests to commands and of results to responses; and response
 /// headers.
 ///
-/// A request is converted only after it has passed the checks. Called by the services.
+/// A request is converted only after it has passed the checks.
 @NullMarked
 package io.leme.store.rpc.convert;
 

@@ -1,7 +1,5 @@
 /// The clients with which a new member registers in a discovery service and reads its entries: over
 /// HTTP for etcd's v2 protocol, and over gRPC for v3.
-///
-/// Called by `server.discovery`.
 @NullMarked
 package io.leme.store.rpc.discovery;
 

@@ -1,7 +1,7 @@
 /// Prints entries of the log as the requests that they came from (etcd: `etcd-dump-logs`).
 ///
 /// The requests have the names that they have in etcd's own log (`InternalRaftRequest`). Hashes of
-/// passwords and the secret parts of tokens are never printed. Used by `leme snapshot log`.
+/// passwords and the secret parts of tokens are never printed.
 @NullMarked
 package io.leme.store.rpc.dump;
 

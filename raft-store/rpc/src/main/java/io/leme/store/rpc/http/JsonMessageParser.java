@@ -15,8 +15,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a message of JSON. Its errors name the field that is wrong, as etcd's do and those of
-/// protobuf's parser don't. They leave out the value, which may be large or secret.
+/// Parses JSON into a protobuf message. Its errors name the field that is wrong, as etcd's do and
+/// those of protobuf's parser don't. They leave out the value, which may be large or secret.
 final class JsonMessageParser {
     private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
 

@@ -10,9 +10,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Answers late the pings by which Go's gRPC client sizes its windows. That client pings after each
-/// message unless a ping is unanswered, so at a light load every response and every event would
-/// cost a second read and a second write on both sides. Other pings are answered at once.
+/// Delays the acknowledgement of the pings by which Go's gRPC client sizes its windows. That client
+/// pings after each message unless a ping is unanswered, so at a light load every response and
+/// every event would cost a second read and a second write on both sides. Other pings are answered
+/// at once.
 ///
 /// Belongs to the connection's event loop.
 public final class BandwidthPings {

@@ -3,8 +3,6 @@
 /// A connection is *admitted* while there is room for it. Others are *surplus*: they serve health
 /// checks for a few seconds, and refuse all other requests with an error that says why. Bodies of
 /// requests are not counted here, but by `rpc.call.InboundMemory`.
-///
-/// Used by the handlers of HTTP/1.1 and HTTP/2.
 @NullMarked
 package io.leme.store.rpc.limit;
 

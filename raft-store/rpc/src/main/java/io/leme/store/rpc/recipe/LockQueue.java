@@ -120,7 +120,7 @@ final class LockQueue {
                         client.txn(deleteIfCreatedAt(key, revision));
                     } catch (StatusException failure) {
                         LOG.warn(
-                                "a waiting key stays until its lease ends: {} {}",
+                                "cannot delete a key; it ends with its lease: {} {}",
                                 failure.getStatus().getCode(),
                                 failure.getStatus().getDescription());
                     }

@@ -276,13 +276,11 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
             Function<ResponseHeader, RespT> toResponse,
             StreamObserver<RespT> observer) {
         String hash;
-
         try {
             hash =
                     new String(
                             Base64.getDecoder().decode(password.isEmpty() ? hashed : ""),
                             StandardCharsets.UTF_8);
-
         } catch (IllegalArgumentException malformed) {
             observer.onError(Responder.error(new StoreErrorException(StoreError.AUTH_FAILED)));
             return;

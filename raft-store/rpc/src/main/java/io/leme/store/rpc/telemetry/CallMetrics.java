@@ -33,7 +33,7 @@ public final class CallMetrics implements ServerInterceptor {
         this.slowCalls = slowCalls;
         metrics.counters(
                 "etcd_server_client_requests_total",
-                "Calls, by the version that their clients say they have.",
+                "Client requests, by client API version.",
                 versions::addTo);
         for (ServiceDescriptor service : services) {
             for (MethodDescriptor<?, ?> method : service.getMethods()) {

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides as what and under which keys one call is counted. A write has the bytes of its key and
-/// value, and a read those of its response.
+/// Classifies a call as a read or a write, and counts it under its keys. A write has the bytes of
+/// its key and value, and a read those of its response.
 ///
 /// A call without keys counts under its method, such as `(LeaseGrant)`. So does one that has failed
 /// on keys that its caller may not read, so that nobody can put rows among those of others.

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Adds up the traffic of all members, and tells the others that of this one. Threads: any.
+/// Sums the traffic of all members, and reports this member's traffic to the others. Threads: any.
 public final class ClusterTraffic {
     private static final byte TRAFFIC = 40;
 

@@ -16,11 +16,11 @@ import io.leme.wire.rpc.TxnResponse;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Counts calls in a [TrafficMeter], while somebody looks at it. It runs before the interceptors
+/// Counts calls in a [TrafficMeter], while the meter is being read. It runs before the interceptors
 /// that refuse calls, so that a call counts with any outcome.
 ///
-/// A unary call costs one volatile read while nobody looks. A stream is always prepared, because
-/// somebody may look while it lasts.
+/// A unary call costs one volatile read otherwise. A stream is always prepared, because counting
+/// may begin while it is open.
 public final class TrafficInterceptor implements ServerInterceptor {
     private final TrafficMeter meter;
     private final CallerAuthenticator callers;

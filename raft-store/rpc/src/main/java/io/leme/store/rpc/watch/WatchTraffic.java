@@ -7,7 +7,7 @@ import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.watch.EventField;
 import io.leme.store.watch.WatchMessage;
 
-/// Counts the events that one stream is sent, by their keys, while somebody looks at the meter.
+/// Counts the events that one stream is sent, by their keys, while the meter is being read.
 record WatchTraffic(TrafficMeter meter, CallOrigin origin) {
     void count(WatchMessage message) {
         if (meter.isCounting() && message instanceof WatchMessage.Events events) {

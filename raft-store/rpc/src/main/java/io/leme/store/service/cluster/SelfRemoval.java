@@ -83,7 +83,7 @@ public final class SelfRemoval {
     private void leave() {
         if (!leaving) {
             leaving = true;
-            LOG.info("this member was removed from the cluster: it stays until the log lets it go");
+            LOG.info("this member was removed from the cluster: it runs until Raft has removed it");
             var _ = membership.expectRemoval().thenRun(() -> completed.complete(null));
         }
         if (members.ids().isEmpty()) {

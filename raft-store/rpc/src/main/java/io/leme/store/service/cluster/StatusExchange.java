@@ -96,7 +96,7 @@ public final class StatusExchange {
 
     private static String withoutStatus(@Nullable Void answered, @Nullable Throwable silent) {
         return silent == null
-                ? "answers, but tells no status, as older releases do"
+                ? "reachable, but reports no status (an older release)"
                 : String.valueOf(StoreErrorException.causeOf(silent).getMessage());
     }
 

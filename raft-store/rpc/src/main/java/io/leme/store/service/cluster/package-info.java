@@ -5,8 +5,6 @@
 /// time, and removes others. A removed member stays, and votes, until the leader confirms that Raft
 /// has removed it. Then it stops.
 ///
-/// Called by `rpc` for clients, and by periodic tasks of the member.
-///
 /// [io.leme.store.service.cluster.FormatUpgrade] raises the format of the state when all members
 /// agree. [io.leme.store.service.cluster.RevisionClock] gives envelopes their time, as far as
 /// [io.leme.store.service.cluster.ClockComparison] finds the other members' clocks to agree.

@@ -94,10 +94,10 @@ public final class AutoCompactor {
                         && refused.error() == StoreError.COMPACTED;
         if (failure == null || before) {
             compacted = target;
-            LOG.info("compacted by itself at revision {}", target);
+            LOG.info("completed automatic compaction at revision {}", target);
         } else {
             failed = true;
-            LOG.info("not compacted at revision {}: {}", target, failure.toString());
+            LOG.info("automatic compaction failed at revision {}: {}", target, failure.toString());
         }
     }
 

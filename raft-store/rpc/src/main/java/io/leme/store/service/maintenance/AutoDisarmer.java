@@ -44,7 +44,7 @@ public final class AutoDisarmer {
             return;
         }
         if (quota.hasRoom()) {
-            LOG.info("there is space again: the alarm ends");
+            LOG.info("space is available again: disarming the alarm");
             changing = alarms.change(alarm, false).exceptionally(unknown -> null);
         } else if (rested.isDone() && ticker.nanos() >= rested.join()) {
             long started = ticker.nanos();

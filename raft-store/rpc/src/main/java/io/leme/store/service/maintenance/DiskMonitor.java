@@ -102,7 +102,7 @@ public final class DiskMonitor {
                             + " or enlarge the disk; then disarm the alarm NOSPACE",
                     room);
         } else if (full && !fullNow) {
-            LOG.info("there is space again: {}", room);
+            LOG.info("space is available again: {}", room);
         }
         full = fullNow;
     }

@@ -140,8 +140,9 @@ public final class SnapshotArchives {
         }
     }
 
-    /// Pauses a long read every few rows: it checks whether the read is still wanted, and lets other
-    /// virtual threads run, because they are not preempted. Called for each row, by one thread.
+    /// Pauses a long read every few rows: it checks whether the read is still wanted, and lets
+    /// other virtual threads run, because they are not preempted. Called for each row, by one
+    /// thread.
     static final class PeriodicPause implements Runnable {
         private static final int ROWS_BETWEEN_PAUSES = 256;
 

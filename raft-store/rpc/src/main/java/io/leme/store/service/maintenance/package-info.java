@@ -1,8 +1,5 @@
-/// The state of a member, and what keeps it small and healthy (etcd: the Maintenance service):
-/// status, hashes, defragmentation and snapshots; the storage quota and its alarm; automatic
-/// compaction; and health checks.
-///
-/// Called by `rpc` for clients, and by periodic tasks of the member.
+/// Maintenance of a member (etcd: the Maintenance service): status, hashes, defragmentation and
+/// snapshots; the storage quota and its alarm; automatic compaction; and health checks.
 @NullMarked
 package io.leme.store.service.maintenance;
 

@@ -175,7 +175,7 @@ public final class SpaceScans {
     /// later read begins again.
     private synchronized void abandon(Throwable cause) {
         if (!(cause instanceof StoreErrorException)) {
-            LOG.warn("the scan of the space has failed", cause);
+            LOG.warn("the scan of space usage failed", cause);
         }
         stepping = false;
         for (Slot slot : slots.values()) {

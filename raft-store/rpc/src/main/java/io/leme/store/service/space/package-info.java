@@ -1,5 +1,5 @@
-/// Finds what takes the space of the state, by prefix. Scans run in the background, in short steps,
-/// and only while somebody asks for their results.
+/// Measures space usage by key prefix. Scans run in the background, in short steps, and only while
+/// somebody asks for their results.
 @NullMarked
 package io.leme.store.service.space;
 

@@ -65,7 +65,7 @@ class StatusExchangeTest {
                         "this member (1): UNKNOWN",
                         "member 2 at https://b:2: UNKNOWN",
                         "member 3 at http://c:3: refused",
-                        "member 4 at http://d:4: answers, but tells no status, as older releases do");
+                        "member 4 at http://d:4: reachable, but reports no status (an older release)");
     }
 
     @Test

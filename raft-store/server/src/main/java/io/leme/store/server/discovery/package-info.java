@@ -3,8 +3,6 @@
 ///
 /// In a service, the *size* of the cluster is stored beforehand under its token. Each member
 /// registers itself there and waits until there are as many; the earliest ones are the cluster.
-///
-/// Called by [io.leme.store.server.ClusterBootstrap].
 @NullMarked
 package io.leme.store.server.discovery;
 

@@ -83,7 +83,7 @@ public final class ApplyLatencyMetrics {
         }
     }
 
-    /// As in etcd, who asks for what was compacted has failed by himself.
+    /// As in etcd, a request for a compacted revision does not count as a failure.
     private static boolean isSuccess(Result result) {
         return !(result instanceof Result.Rejected refused)
                 || refused.error() == StoreError.COMPACTED;

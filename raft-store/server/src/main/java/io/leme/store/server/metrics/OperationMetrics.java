@@ -39,11 +39,11 @@ public final class OperationMetrics {
                 series -> state.alarms().forEach(alarm -> series.put(labels(alarm), 1)));
         metrics.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
-                "1 while another member's state is put in place of this one's.",
+                "1 while a snapshot from another member is being applied.",
                 () -> state.isReplacing() ? 1 : 0);
         metrics.gauge(
                 "etcd_mvcc_db_open_read_transactions",
-                "Readers that hold an instant of the state.",
+                "Open read views of the state.",
                 state::openViews);
     }
 
@@ -120,11 +120,11 @@ public final class OperationMetrics {
     private void promotions(PromotionCounters counts) {
         metrics.plainCounter(
                 "etcd_server_learner_promote_successes",
-                "Learners promoted as was asked of this member.",
+                "Successful learner promotions requested on this member.",
                 counts::successes);
         metrics.counters(
                 "etcd_server_learner_promote_failures",
-                "Promotions asked of this member that failed.",
+                "Failed learner promotions requested on this member.",
                 series ->
                         counts.failures()
                                 .forEach((reason, count) ->
@@ -134,11 +134,11 @@ public final class OperationMetrics {
     private void checks(HealthCheckCounters checks) {
         metrics.gauges(
                 "etcd_server_healthcheck",
-                "How each check of health ended the last time. 1 is well.",
+                "Last result of each health check. 1 is healthy.",
                 series -> putLastResults(checks, series));
         metrics.counters(
                 "etcd_server_healthchecks_total",
-                "Checks of health.",
+                "Health checks, by result.",
                 series -> putTotals(checks, series));
     }
 

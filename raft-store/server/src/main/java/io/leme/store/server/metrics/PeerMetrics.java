@@ -35,7 +35,7 @@ public final class PeerMetrics {
         snapshots("snapshot_receive", FROM, PeerCounters::receivedSnapshots);
         metrics.counter(
                 "etcd_server_heartbeat_send_failures",
-                "Heartbeats sent to a peer that was not heard for an election timeout.",
+                "Heartbeats sent to a peer that has not responded for an election timeout.",
                 stats::failedHeartbeats);
     }
 
@@ -53,12 +53,12 @@ public final class PeerMetrics {
                 PeerCounters::receivedBytes);
         counters(
                 "peer_sent_failures_total",
-                "Calls without an answer, and messages to one that was silent.",
+                "Unanswered calls, and messages to an unresponsive peer.",
                 TO,
                 PeerCounters::sentFailures);
         counters(
                 "peer_received_failures_total",
-                "Calls of peers that broke off.",
+                "Interrupted calls from peers.",
                 FROM,
                 PeerCounters::receivedFailures);
         histograms(
@@ -71,15 +71,15 @@ public final class PeerMetrics {
     private void connections(Supplier<List<Long>> members) {
         metrics.gauges(
                 PREFIX + "known_peers",
-                "Members, this one too.",
+                "Known members, including this one.",
                 series -> members.get().forEach(member -> series.put(between(member), 1)));
         metrics.gauges(
                 PREFIX + "active_peers",
-                "Peers that are heard: all followers by the leader, the leader by its followers.",
+                "Connected peers: the followers of a leader, or the leader of a follower.",
                 series -> series.putAll(each(this::between, peer -> peer.isActive() ? 1 : 0)));
         metrics.counters(
                 PREFIX + "disconnected_peers_total",
-                "Times that a peer was no longer heard.",
+                "Disconnections of peers.",
                 series -> series.putAll(each(this::between, PeerCounters::disconnections)));
     }
 
@@ -87,21 +87,21 @@ public final class PeerMetrics {
             String prefix, String label, Function<PeerCounters, PeerCounters.Transfers> way) {
         counters(
                 prefix + "_success",
-                "Copies of the state that arrived.",
+                "Successful snapshot transfers.",
                 label,
                 peer -> way.apply(peer).successes());
         counters(
                 prefix + "_failures",
-                "Copies of the state that did not arrive.",
+                "Failed snapshot transfers.",
                 label,
                 peer -> way.apply(peer).failures());
         metrics.gauges(
                 PREFIX + prefix + "_inflights_total",
-                "Copies of the state under way.",
+                "Snapshot transfers in progress.",
                 series -> series.putAll(each(label, peer -> way.apply(peer).running())));
         histograms(
                 prefix + "_total_duration_seconds",
-                "Time that copies of the state took.",
+                "Duration of snapshot transfers.",
                 label,
                 peer -> way.apply(peer).seconds());
     }

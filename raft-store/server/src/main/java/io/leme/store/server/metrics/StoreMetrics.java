@@ -107,7 +107,7 @@ public final class StoreMetrics {
     public void quota(long quotaBytes, Path dataDirectory) {
         gauge(
                 "etcd_server_quota_backend_bytes",
-                "Most bytes of state: the quota, or else the size of the file system.",
+                "Size limit in bytes: the quota, or else the size of the file system.",
                 () -> quotaBytes > 0 ? quotaBytes : fileSystemBytes(dataDirectory));
     }
 
@@ -183,11 +183,11 @@ public final class StoreMetrics {
                 "etcd_debugging_lease_granted", "Leases granted.", counts.leasesGranted::sum);
         metrics.counter(
                 "etcd_debugging_lease_revoked",
-                "Leases ended, by a client or by time.",
+                "Leases revoked or expired.",
                 counts.leasesRevoked::sum);
         metrics.counter(
                 "etcd_debugging_server_lease_expired",
-                "Leases ended by time.",
+                "Leases expired.",
                 counts.leasesExpired::sum);
     }
 
@@ -212,11 +212,11 @@ public final class StoreMetrics {
         metrics.usage("leme_store_leases", "Leases of the cluster.", services.leases()::usage);
         metrics.plainCounter(
                 "etcd_server_health_success",
-                "Times that this member was asked for its health and was well.",
+                "Successful health checks.",
                 services.health()::successes);
         metrics.plainCounter(
                 "etcd_server_health_failures",
-                "Times that this member was asked for its health and was not well.",
+                "Failed health checks.",
                 services.health()::failures);
     }
 
@@ -231,11 +231,9 @@ public final class StoreMetrics {
                         "etcd_disk_backend_commit_duration",
                         "Time until an entry of the log was in the state."),
                 metrics.durations(
-                        "etcd_disk_backend_defrag_duration",
-                        "Time of compactions of the state that were asked for."),
+                        "etcd_disk_backend_defrag_duration", "Duration of defragmentations."),
                 metrics.durations(
-                        "etcd_disk_backend_snapshot_duration",
-                        "Time of copies of the whole state."));
+                        "etcd_disk_backend_snapshot_duration", "Duration of checkpoints."));
     }
 
     private void gauge(String name, String help, DoubleSupplier value) {

@@ -138,7 +138,7 @@ public final class CompactionSweeper implements AutoCloseable {
             }
             return !closing;
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts the sweep", e);
+            throw new IllegalStateException("the sweep was interrupted", e);
         } finally {
             lock.unlock();
         }

@@ -3,8 +3,6 @@
 /// A compaction itself only changes the compact revision, which every read checks. A
 /// [io.leme.store.mvcc.compaction.CompactionSweep] removes the rows afterwards in small steps, in
 /// the background and on each member for itself. No reply depends on its progress.
-///
-/// Used by `apply`, which starts a sweep after each compaction.
 @NullMarked
 package io.leme.store.mvcc.compaction;
 

@@ -7,8 +7,6 @@
 ///
 /// [io.leme.store.mvcc.hash.KeyBucketScan] reads the key space as etcd stores it, for HashKV and
 /// for snapshots that etcd can restore.
-///
-/// Used by `mvcc`, which computes the hashes for a view, and by `offline.etcd`.
 @NullMarked
 package io.leme.store.mvcc.hash;
 

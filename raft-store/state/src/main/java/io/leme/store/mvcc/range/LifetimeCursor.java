@@ -119,7 +119,7 @@ final class LifetimeCursor implements KeyCursor {
     @Override
     public Bytes key() {
         return Objects.requireNonNull(
-                source == Source.LIVE ? liveKey : deleted.key(), "the cursor stands on no key");
+                source == Source.LIVE ? liveKey : deleted.key(), "the cursor has no current key");
     }
 
     @Override

@@ -163,7 +163,7 @@ public final class RangeQuery {
         if (request.keysOnly() || request.target() == SortTarget.VALUE) {
             return kv.value();
         }
-        return Objects.requireNonNull(version(kv.key()), "a key that was just there").value();
+        return Objects.requireNonNull(version(kv.key()), "a key is missing from the view").value();
     }
 
     /// Counts all keys of the range.

@@ -94,7 +94,7 @@ final class RevisionCursor implements KeyCursor {
 
     @Override
     public Bytes key() {
-        return Objects.requireNonNull(onLive ? liveKey : pastKey, "the cursor stands on no key");
+        return Objects.requireNonNull(onLive ? liveKey : pastKey, "the cursor has no current key");
     }
 
     @Override

@@ -5,8 +5,6 @@
 /// [io.leme.store.mvcc.range.KeyHistogram], so that counting a range does not scan all of its keys.
 /// At an older revision the keys come from the lifetimes that format 3 records, or else from a
 /// merge of `live` and `past`.
-///
-/// Used by `mvcc` for reads, and by `mvcc.txn` for ranges inside of transactions.
 @NullMarked
 package io.leme.store.mvcc.range;
 

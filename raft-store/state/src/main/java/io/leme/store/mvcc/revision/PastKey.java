@@ -49,7 +49,7 @@ public record PastKey(Bytes key, long supersededAt) {
                 return found;
             }
             if (mark != ESCAPE) {
-                throw new MalformedBytesException("no key of a past version: " + row);
+                throw new MalformedBytesException("invalid key of a past version: " + row);
             }
             key.octet(0);
         }

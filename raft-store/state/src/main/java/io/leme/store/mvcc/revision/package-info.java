@@ -9,8 +9,6 @@
 /// has reached.
 ///
 /// The layouts are frozen once released.
-///
-/// Used by all other packages of `mvcc`, and by `watch`, which sends the events.
 @NullMarked
 package io.leme.store.mvcc.revision;
 

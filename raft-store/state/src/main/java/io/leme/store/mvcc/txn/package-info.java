@@ -5,8 +5,6 @@
 /// collects its changes in a [io.leme.store.mvcc.txn.Mutation], which gets at most one revision. A
 /// transaction first decides its branches, then checks all preconditions, and only then runs its
 /// operations, as in etcd. So a refused command has changed nothing.
-///
-/// Used by `apply`, on the apply thread, and by `offline`, which imports the keys of an etcd.
 @NullMarked
 package io.leme.store.mvcc.txn;
 

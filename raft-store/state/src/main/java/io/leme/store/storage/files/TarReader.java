@@ -32,7 +32,7 @@ public final class TarReader {
             check(header);
             String name = text(header, 0, 100);
             if (!NAME.matcher(name).matches()) {
-                throw new IOException("not a name of a file of a state: " + name);
+                throw new IOException("invalid file name in the archive: " + name);
             }
             copy(directory.resolve(name), number(header, 124, 12));
         }
@@ -57,7 +57,7 @@ public final class TarReader {
     private byte[] block() throws IOException {
         byte[] block = archive.readNBytes(BLOCK);
         if (block.length < BLOCK) {
-            throw new EOFException("the archive has no end");
+            throw new EOFException("the archive is truncated");
         }
         return block;
     }

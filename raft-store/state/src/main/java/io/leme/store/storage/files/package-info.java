@@ -4,8 +4,6 @@
 /// A [io.leme.store.storage.files.StateDirectory] replaces the current state by a received one, and
 /// completes that after a crash. [io.leme.store.storage.files.TarWriter] and
 /// [io.leme.store.storage.files.TarReader] pack and unpack the files of a state for snapshots.
-///
-/// Used by `apply`, `service` and `offline`.
 @NullMarked
 package io.leme.store.storage.files;
 

@@ -276,7 +276,7 @@ public final class MemTableBackend implements Backend {
             }
             return left <= 0 && latest.active().rowCount() == count;
         } catch (InterruptedException e) {
-            throw new IllegalStateException("nobody interrupts this thread", e);
+            throw new IllegalStateException("unexpected interrupt", e);
         }
     }
 

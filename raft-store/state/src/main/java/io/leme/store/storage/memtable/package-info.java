@@ -7,9 +7,9 @@
 /// [io.leme.store.storage.memtable.SuperVersion] combines both memtables and a snapshot of the
 /// engine for readers. The terms are those of RocksDB.
 ///
-/// Used by `apply`, which opens the backend, and is the only one to read it without a snapshot. It
-/// reads the rows that it replaces, so these reads spare the engine's cache. The engine has
-/// memtables of its own, which are unrelated to these.
+/// Only the state machine reads the backend without a snapshot. It reads the rows that it replaces,
+/// so these reads spare the engine's cache. The engine has memtables of its own, which are
+/// unrelated to these.
 @NullMarked
 package io.leme.store.storage.memtable;
 

@@ -11,8 +11,8 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has new files of a long history compressed with Zstandard. A short one keeps LZ4, which takes
-/// less processor time, because it is deleted soon.
+/// Enables Zstandard compression for new files when the history is long. A short one keeps LZ4,
+/// which takes less processor time, because it is deleted soon.
 ///
 /// The size of a table decides, and not the level of a file: these files move to lower levels
 /// without being rewritten.

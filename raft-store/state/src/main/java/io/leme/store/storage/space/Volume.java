@@ -123,7 +123,7 @@ public final class Volume {
         return room;
     }
 
-    /// A file without meaning that occupies disk space until the space is needed.
+    /// A placeholder file that occupies disk space until the space is needed.
     private static final class ReserveFile {
         private static final int BLOCK_BYTES = 256 << 10;
 
