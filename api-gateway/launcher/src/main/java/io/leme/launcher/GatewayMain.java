@@ -20,8 +20,15 @@ public final class GatewayMain {
     public static void main(String[] arguments) {
         LocalZone.install();
         StopSignals.exitWithZero();
+        ignoreShadedNetty();
         CommandRunner.runOrExit(
                 GatewayMain::start, GatewaySettings.commandLine(List.of(arguments)));
+    }
+
+    /// Ratis has a relocated copy of Netty whose file of versions is not relocated. Depending on
+    /// the order of the class path, Armeria would mistake it for a second Netty and warn.
+    static void ignoreShadedNetty() {
+        System.setProperty("com.linecorp.armeria.warnNettyVersions", "false");
     }
 
     private static void start(CommandLine line) {

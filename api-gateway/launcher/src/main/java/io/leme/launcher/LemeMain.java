@@ -19,6 +19,7 @@ public final class LemeMain {
     public static void main(String[] arguments) {
         LocalZone.install();
         StopSignals.exitWithZero();
+        GatewayMain.ignoreShadedNetty();
         System.setProperty(StoreBudget.SHARED_HEAP, "true");
         MemoryWatchdog.start();
         var commands = new CommandSpec("", "", "", GatewayCommands.UP, GatewayCommands.ENV);
