@@ -7,8 +7,6 @@ import io.leme.gateway.kind.device.DeviceClaimRules;
 import io.leme.gateway.kind.device.DeviceTaintRuleRules;
 import io.leme.gateway.kind.device.ResourceSliceRules;
 import io.leme.gateway.kind.network.EndpointSliceRules;
-import io.leme.gateway.kind.network.IngressRules;
-import io.leme.gateway.kind.network.NetworkPolicyRules;
 import io.leme.gateway.kind.network.ServiceCidrRules;
 import io.leme.gateway.kind.rules.AdmissionPolicyRules;
 import io.leme.gateway.kind.rules.ApiServiceRules;
@@ -23,15 +21,12 @@ import io.leme.gateway.kind.rules.PersistentVolumeRules;
 import io.leme.gateway.kind.rules.PriorityClassRules;
 import io.leme.gateway.kind.rules.ResourceQuotaRules;
 import io.leme.gateway.kind.rules.RoleBindingRules;
-import io.leme.gateway.kind.rules.RoleRules;
 import io.leme.gateway.kind.rules.RuntimeClassRules;
 import io.leme.gateway.kind.rules.StorageClassRules;
 import io.leme.gateway.kind.rules.StorageVersionMigrationRules;
-import io.leme.gateway.kind.rules.WebhookConfigurationRules;
 import io.leme.gateway.kind.workload.CronJobRules;
 import io.leme.gateway.kind.workload.DaemonSetRules;
 import io.leme.gateway.kind.workload.DeploymentRules;
-import io.leme.gateway.kind.workload.HorizontalPodAutoscalerRules;
 import io.leme.gateway.kind.workload.JobRules;
 import io.leme.gateway.kind.workload.PodDisruptionBudgetRules;
 import io.leme.gateway.kind.workload.PodRules;
@@ -52,7 +47,7 @@ final class KindRulesByName {
         return switch (kind) {
             case "Pod" -> new PodRules(features);
             case "APIService" -> new ApiServiceRules(clock);
-            case "PodTemplate" -> new PodTemplateRules("template");
+            case "PodTemplate" -> new PodTemplateRules();
             case "ReplicationController" -> new ReplicationControllerRules();
             case "Deployment" -> new DeploymentRules();
             case "ReplicaSet" -> new WorkloadRules("ReplicaSet");
@@ -62,9 +57,6 @@ final class KindRulesByName {
             case "CronJob" -> new CronJobRules();
             case "Service" -> services;
             case "LimitRange" -> new LimitRangeRules();
-            case "Ingress" -> new IngressRules();
-            case "NetworkPolicy" -> new NetworkPolicyRules();
-            case "HorizontalPodAutoscaler" -> new HorizontalPodAutoscalerRules();
             case "PodDisruptionBudget" -> new PodDisruptionBudgetRules();
             case "PersistentVolume" -> new PersistentVolumeRules(clock);
             case "PersistentVolumeClaim" -> new PersistentVolumeClaimRules();
@@ -85,16 +77,12 @@ final class KindRulesByName {
             case "ClusterTrustBundle" -> new ClusterTrustBundleRules();
             case "PodCertificateRequest" -> new PodCertificateRequestRules(clock);
             case "CertificateSigningRequest" -> new CertificateSigningRequestRules(clock);
-            case "Role" -> new RoleRules(true);
-            case "ClusterRole" -> new RoleRules(false);
-            case "RoleBinding" -> new RoleBindingRules(true);
-            case "ClusterRoleBinding" -> new RoleBindingRules(false);
-            case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration" ->
-                    new WebhookConfigurationRules();
-            case "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding" ->
-                    new AdmissionPolicyRules(false);
-            case "MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding" ->
-                    new AdmissionPolicyRules(true);
+            case "RoleBinding", "ClusterRoleBinding" -> new RoleBindingRules();
+            case "ValidatingAdmissionPolicy",
+                    "ValidatingAdmissionPolicyBinding",
+                    "MutatingAdmissionPolicy",
+                    "MutatingAdmissionPolicyBinding" ->
+                    new AdmissionPolicyRules();
             case "CustomResourceDefinition" -> new CustomResourceDefinitionRules(clock);
             default -> KindRules.NONE;
         };

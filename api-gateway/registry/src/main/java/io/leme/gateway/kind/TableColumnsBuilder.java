@@ -1,9 +1,6 @@
 package io.leme.gateway.kind;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.kind.cell.CellFunctions;
 import io.leme.gateway.registry.TableColumn;
 import java.util.ArrayList;
@@ -83,22 +80,10 @@ final class TableColumnsBuilder {
             }
             return function;
         }
-        String absent = absent(words);
-        boolean number = words.contains("integer") || words.contains("number");
-        JsonPointer pointer = JsonPointer.compile(source);
-        return number
-                ? (object, _) -> number(object.at(pointer), absent)
-                : (object, _) -> text(object.at(pointer), absent);
-    }
-
-    private static JsonNode number(JsonNode value, String absent) {
-        boolean shown = value.isNumber() || absent.isEmpty();
-        return shown ? LongNode.valueOf(value.asLong(0)) : TextNode.valueOf(absent);
-    }
-
-    private static JsonNode text(JsonNode value, String absent) {
-        String text = value.asText("");
-        return TextNode.valueOf(text.isEmpty() ? absent : text);
+        return CellFunctions.ofField(
+                JsonPointer.compile(source),
+                words.isEmpty() ? "" : words.getFirst(),
+                absent(words));
     }
 
     private static String absent(List<String> words) {

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.action.PodActions;
 import io.leme.gateway.kind.rules.KindRules;
+import io.leme.gateway.kind.validation.FieldRules;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.registry.LabelSelectorText;
@@ -31,6 +33,7 @@ final class TableDrivenStrategy implements ResourceStrategy {
     private static final String STATUS = "status";
 
     private final KindRow row;
+    private final String kind;
     private final ObjectSchema schema;
     private final Tables tables;
     private final KindRules rules;
@@ -49,6 +52,7 @@ final class TableDrivenStrategy implements ResourceStrategy {
 
     TableDrivenStrategy(KindRow row, ObjectSchema schema, Tables tables, KindRules rules) {
         this.row = row;
+        this.kind = row.definition().kind().kind();
         this.schema = schema;
         this.tables = tables;
         this.rules = rules;
@@ -127,9 +131,15 @@ final class TableDrivenStrategy implements ResourceStrategy {
                 tables.rules().check(object, schema),
                 object,
                 root -> {
-                    rules.validate(root);
+                    validateKind(root);
+                    RuleTable.checkKind(kind + ":create", root);
                     rules.validateCreate(root);
                 });
+    }
+
+    private void validateKind(ValidatedField root) {
+        RuleTable.checkKind(kind, root);
+        rules.validate(root);
     }
 
     /// The errors of the table, followed by those of the kind's own rules.
@@ -160,14 +170,17 @@ final class TableDrivenStrategy implements ResourceStrategy {
                 withRules(
                         tables.rules().check(object, schema),
                         object,
-                        root -> rules.validateReplacement(root, current));
+                        root -> {
+                            RuleTable.checkKind(kind, root);
+                            rules.validateReplacement(root, current);
+                        });
         // Nobody needs to know what is wrong inside of a structure that can't change.
         errors.removeIf(error ->
                 changes.stream().anyMatch(each -> error.field().startsWith(each.field() + ".")));
         if (!errors.isEmpty()) {
             FieldErrors.removeKnown(
                     errors,
-                    withRules(tables.rules().check(current, schema), current, rules::validate));
+                    withRules(tables.rules().check(current, schema), current, this::validateKind));
         }
         errors.addAll(changes);
         return errors;
@@ -185,7 +198,10 @@ final class TableDrivenStrategy implements ResourceStrategy {
         return withRules(
                 tables.rules().checkStatus(object, schema),
                 object,
-                root -> rules.validateStatus(root, current));
+                root -> {
+                    RuleTable.checkKind(kind + ":status", root);
+                    rules.validateStatus(root, current);
+                });
     }
 
     @Override

@@ -3,8 +3,8 @@ package io.leme.gateway.kind.apiextensions;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.custom.DefinitionNames;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.WebhookClientValidation;
 import io.leme.machinery.meta.format.NameRules;
 import java.util.HashSet;
 import java.util.List;
@@ -19,8 +19,6 @@ final class CustomResourceDefinitionValidation {
     private static final String APPROVAL = "api-approved.kubernetes.io";
     private static final Pattern APPROVAL_TEXT =
             Pattern.compile("unapproved|[a-zA-Z][a-zA-Z0-9+.-]*://[^/?]");
-    private static final Set<String> COLUMN_TYPES =
-            Set.of("boolean", "date", "integer", "number", "string");
 
     private CustomResourceDefinitionValidation() {}
 
@@ -38,23 +36,12 @@ final class CustomResourceDefinitionValidation {
         for (ValidatedField version : spec.at("versions").elements()) {
             label(version.at("name"), UnaryOperator.identity(), "");
             unique &= versions.add(version.at("name").text());
-            columns(version.at("additionalPrinterColumns"));
-            scale(version.at("subresources").at("scale"));
-            ValidatedField warning = version.at("deprecationWarning");
-            if (warning.isPresent() && !version.at("deprecated").isTrue()) {
-                warning.invalid("can only be set for deprecated versions");
-            }
+            RuleTable.check("definition-version", version);
         }
         if (!unique) {
             spec.at("versions").invalid("must contain unique version names");
         }
-        if (spec.at("preserveUnknownFields").isTrue()) {
-            spec.at("preserveUnknownFields")
-                    .invalid(
-                            "cannot set to true, set x-kubernetes-preserve-unknown-fields to true "
-                                    + "in spec.versions[*].schema instead");
-        }
-        conversion(spec.at("conversion"));
+        RuleTable.check("definition-spec", spec);
     }
 
     /// A new definition needs a storage version, and in an API group of Kubernetes an approval
@@ -87,10 +74,7 @@ final class CustomResourceDefinitionValidation {
     /// objects may be stored can't be removed.
     static void checkUpdate(ValidatedField root, ObjectNode current) {
         for (String field : List.of("group", "scope")) {
-            ValidatedField place = root.at("spec").at(field);
-            if (!place.value().equals(current.path("spec").path(field))) {
-                place.invalid("field is immutable");
-            }
+            root.at("spec").at(field).requireSameAsIn(current.path("spec"));
         }
         if (APPROVAL_TEXT
                 .matcher(current.at("/metadata/annotations").path(APPROVAL).asText(""))
@@ -100,10 +84,7 @@ final class CustomResourceDefinitionValidation {
         // A kind that another definition has can be corrected.
         boolean refused = DefinitionNames.isRefused(current);
         for (String name : refused ? List.of("plural") : List.of("kind", "plural")) {
-            ValidatedField place = root.at("spec").at("names").at(name);
-            if (!place.value().equals(current.at("/spec/names/" + name))) {
-                place.invalid("field is immutable");
-            }
+            root.at("spec").at("names").at(name).requireSameAsIn(current.at("/spec/names"));
         }
         Set<String> versions = new HashSet<>();
         root.at("spec")
@@ -147,79 +128,6 @@ final class CustomResourceDefinitionValidation {
         List<String> problems = NameRules.dns1035Label(as.apply(name.text()));
         if (name.isNonEmpty() && !problems.isEmpty()) {
             name.invalid(before + String.join(",", problems));
-        }
-    }
-
-    private static void columns(ValidatedField columns) {
-        for (ValidatedField column : columns.elements()) {
-            column.at("name").requireNonEmpty();
-            column.at("jsonPath").requireNonEmpty();
-            ValidatedField type = column.at("type");
-            String known = "must be one of boolean,date,integer,number,string";
-            if (!type.isNonEmpty()) {
-                type.required(known);
-            } else if (!COLUMN_TYPES.contains(type.text())) {
-                type.invalid(known);
-            }
-        }
-    }
-
-    private static void scale(ValidatedField scale) {
-        if (!scale.isPresent()) {
-            return;
-        }
-        for (String part : List.of("spec", "status")) {
-            ValidatedField path = scale.at(part + "ReplicasPath");
-            if (!path.isNonEmpty()) {
-                path.required("");
-            } else if (!path.text().startsWith("." + part + ".")) {
-                path.invalid("should be a json path under ." + part);
-            }
-        }
-        ValidatedField selector = scale.at("labelSelectorPath");
-        String text = selector.text();
-        if (selector.isNonEmpty() && !text.startsWith(".spec.") && !text.startsWith(".status.")) {
-            selector.invalid("should be a json path under either .spec or .status");
-        }
-    }
-
-    private static void conversion(ValidatedField conversion) {
-        ValidatedField strategy = conversion.at("strategy");
-        if (strategy.isNonEmpty() && !List.of("None", "Webhook").contains(strategy.text())) {
-            strategy.notSupported(List.of("None", "Webhook"));
-        }
-        ValidatedField webhook = conversion.at("webhook");
-        if (strategy.text().equals("Webhook")) {
-            ValidatedField client =
-                    conversion.at("webhookClientConfig").with(webhook.at("clientConfig").value());
-            if (client.isPresent()) {
-                WebhookClientValidation.check(client);
-            } else {
-                client.required("required when strategy is set to Webhook");
-            }
-            reviewVersions(
-                    conversion
-                            .at("conversionReviewVersions")
-                            .with(webhook.at("conversionReviewVersions").value()));
-        }
-        if (strategy.text().equals("None") && webhook.isPresent()) {
-            for (String field : List.of("clientConfig", "conversionReviewVersions")) {
-                if (webhook.at(field).isPresent()) {
-                    String told = field.equals("clientConfig") ? "webhookClientConfig" : field;
-                    conversion
-                            .at(told)
-                            .forbidden("should not be set when strategy is not set to Webhook");
-                }
-            }
-        }
-    }
-
-    private static void reviewVersions(ValidatedField versions) {
-        if (!versions.isNonEmpty()) {
-            versions.required("");
-        } else if (versions.elements().stream()
-                .noneMatch(each -> List.of("v1", "v1beta1").contains(each.text()))) {
-            versions.invalid("must include at least one of v1, v1beta1");
         }
     }
 }

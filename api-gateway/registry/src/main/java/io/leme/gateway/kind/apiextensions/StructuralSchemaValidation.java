@@ -1,6 +1,7 @@
 package io.leme.gateway.kind.apiextensions;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
@@ -12,17 +13,8 @@ import java.util.stream.Stream;
 /// where the value is, and logical junctors such as `anyOf` declare no types. Pruning, defaults and
 /// merges depend on that.
 public final class StructuralSchemaValidation {
-    private static final List<String> TYPES =
-            List.of("array", "boolean", "integer", "number", "object", "string");
+    private static final List<String> SCALARS = List.of("boolean", "integer", "number", "string");
 
-    private static final Map<String, String> NOT_SUPPORTED =
-            Map.of(
-                    "id", "id is not supported",
-                    "patternProperties", "patternProperties is not supported",
-                    "additionalItems", "additionalItems is not supported",
-                    "definitions", "definitions is not supported",
-                    "dependencies", "dependencies is not supported",
-                    "$ref", "$ref is not supported");
     private static final Map<String, String> NOT_IN_CONDITIONS =
             Map.of(
                     "type", "must be empty to be structural",
@@ -58,16 +50,25 @@ public final class StructuralSchemaValidation {
                             "must not specify anything other than name and generateName, but "
                                     + "metadata is implicitly specified");
         }
-        identity(root);
+        RuleTable.check("schema-of-resource", root);
         junctors(root).forEach(each -> requireDeclared(each, root));
     }
 
     /// @param untyped error text for a missing type
     private static void value(ValidatedField schema, String untyped) {
-        supported(schema);
-        type(schema, untyped);
-        MergeTypeValidation.check(schema);
+        RuleTable.check("schema-keywords", schema);
+        if (schema.at("items").value().isArray()) {
+            schema.at("items").forbidden("items must be a schema object and not an array");
+        }
+        RuleTable.check("schema-type", schema);
         boolean intOrString = schema.at(INT_OR_STRING).isTrue();
+        if (!schema.at("type").isNonEmpty()
+                && !intOrString
+                && !schema.at(PRESERVES).isTrue()
+                && !schema.at(EMBEDS).isTrue()) {
+            schema.at("type").required(untyped);
+        }
+        mergeType(schema);
         for (String kind : List.of("allOf", "anyOf", "oneOf")) {
             List<ValidatedField> conditions = schema.at(kind).elements();
             for (int i = 0; i < conditions.size(); i++) {
@@ -93,76 +94,40 @@ public final class StructuralSchemaValidation {
         }
     }
 
-    private static void supported(ValidatedField schema) {
-        NOT_SUPPORTED.forEach((field, why) -> {
-            if (schema.at(field).isNonEmpty()) {
-                schema.at(field).forbidden(why);
+    /// Validates `x-kubernetes-list-type` with its keys, and `x-kubernetes-map-type`.
+    private static void mergeType(ValidatedField schema) {
+        RuleTable.check("schema-merge-type", schema);
+        String listType = schema.at("x-kubernetes-list-type").text();
+        ValidatedField items = schema.at("items");
+        if (listType.equals("map") && items.at("type").text().equals("object")) {
+            Set<String> required = new HashSet<>(items.at("required").texts());
+            for (ValidatedField key : schema.at("x-kubernetes-list-map-keys").elements()) {
+                key(items, key, required.contains(key.text()));
             }
-        });
-        if (schema.at("uniqueItems").isTrue()) {
-            schema.at("uniqueItems")
-                    .forbidden(
-                            "uniqueItems cannot be set to true since the runtime complexity "
-                                    + "becomes quadratic");
         }
-        ValidatedField others = schema.at("additionalProperties");
-        if (others.isPresent() && !others.isTrue() && schema.at("properties").isNonEmpty()) {
-            others.forbidden("additionalProperties and properties are mutual exclusive");
-        }
-        if (schema.at("items").value().isArray()) {
-            schema.at("items").forbidden("items must be a schema object and not an array");
-        }
-        ValidatedField preserves = schema.at(PRESERVES);
-        if (preserves.isPresent() && !preserves.isTrue()) {
-            preserves.invalid("must be true or undefined");
+        if ((listType.equals("set") || listType.equals("map")) && items.at("nullable").isTrue()) {
+            items.at("nullable")
+                    .forbidden("cannot be nullable when x-kubernetes-list-type is " + listType);
         }
     }
 
-    private static void type(ValidatedField schema, String untyped) {
-        ValidatedField type = schema.at("type");
-        boolean intOrString = schema.at(INT_OR_STRING).isTrue();
-        if (schema.at(EMBEDS).isTrue()) {
-            embedded(schema);
-        } else if (type.text().equals("null")) {
-            type.forbidden("type cannot be set to null, use nullable as an alternative");
-        } else if (type.isNonEmpty() && !TYPES.contains(type.text())) {
-            type.notSupported(TYPES);
-        } else if (!type.isNonEmpty() && !intOrString && !schema.at(PRESERVES).isTrue()) {
-            type.required(untyped);
+    private static void key(ValidatedField items, ValidatedField key, boolean required) {
+        ValidatedField property = items.at("properties").key(key.text());
+        if (!property.isPresent()) {
+            key.invalid("entries must all be names of item properties");
+        } else if (!SCALARS.contains(property.at("type").text())) {
+            property.at("type")
+                    .invalid(
+                            property.at("type").text(),
+                            "must be a scalar type if parent array's x-kubernetes-list-type is "
+                                    + "map");
         }
-        if (type.text().equals("array") && !schema.at("items").isPresent()) {
-            schema.at("items").required("must be specified");
-        }
-    }
 
-    private static void embedded(ValidatedField schema) {
-        ValidatedField type = schema.at("type");
-        String why = "must be object if x-kubernetes-embedded-resource is true";
-        if (!type.isNonEmpty()) {
-            type.required(why);
-        } else if (!type.text().equals("object")) {
-            type.invalid(why);
-        }
-        if (schema.at("additionalProperties").isPresent()) {
-            schema.at("additionalProperties")
-                    .forbidden("must not be used if x-kubernetes-embedded-resource is set");
-        }
-        if (!schema.at(PRESERVES).isTrue() && !schema.at("properties").isNonEmpty()) {
-            schema.at("properties")
+        if (property.isPresent() && !required && !property.at("default").isPresent()) {
+            property.at("default")
                     .required(
-                            "must not be empty if x-kubernetes-embedded-resource is true without "
-                                    + "x-kubernetes-preserve-unknown-fields");
-        }
-        identity(schema);
-    }
-
-    private static void identity(ValidatedField schema) {
-        for (String field : List.of("kind", "apiVersion", "metadata")) {
-            String wanted = field.equals("metadata") ? "object" : "string";
-            ValidatedField property = schema.at("properties").key(field);
-            if (property.isPresent() && !property.at("type").text().equals(wanted)) {
-                property.at("type").invalid(property.at("type").text(), "must be " + wanted);
-            }
+                            "this property is in x-kubernetes-list-map-keys, so it must have a "
+                                    + "default or be a required property");
         }
     }
 

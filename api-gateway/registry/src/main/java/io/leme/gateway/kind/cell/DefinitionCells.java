@@ -3,7 +3,6 @@ package io.leme.gateway.kind.cell;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.TextList;
 import io.leme.machinery.view.ConditionStatus;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,9 +15,6 @@ final class DefinitionCells {
 
     static void addTo(CellFunctions cells) {
         cells.text("definition-versions", DefinitionCells::versions);
-        cells.text(
-                "definition-short-names",
-                each -> String.join(",", TextList.of(each.at("/spec/names/shortNames"))));
         cells.flag(
                 "established",
                 each -> CellFunctions.condition(each, "Established").is(ConditionStatus.TRUE));

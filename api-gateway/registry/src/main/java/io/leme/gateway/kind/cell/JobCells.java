@@ -3,7 +3,6 @@ package io.leme.gateway.kind.cell;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.HumanDuration;
-import io.leme.gateway.registry.LabelSelectorText;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.ObjectMeta;
 import java.time.Duration;
@@ -20,23 +19,6 @@ final class JobCells {
         cells.text("job-completions", JobCells::completions);
         cells.timed("job-duration", JobCells::duration);
         cells.text("suspend", JobCells::suspended);
-        cells.number("active", job -> job.at("/status/active").size());
-        cells.timed(
-                "last-schedule",
-                (job, now) ->
-                        CellFunctions.since(job.at("/status/lastScheduleTime"), now)
-                                .orElse(CellFunctions.NONE));
-        cells.text("job-containers", job -> PodCells.names(containers(job)));
-        cells.text("job-images", job -> PodCells.images(containers(job)));
-        cells.text(
-                "job-selector",
-                job ->
-                        CellFunctions.orNone(
-                                LabelSelectorText.of(job.at("/spec/jobTemplate/spec/selector"))));
-    }
-
-    private static JsonNode containers(ObjectNode job) {
-        return job.at("/spec/jobTemplate/spec/template/spec/containers");
     }
 
     private static String suspended(ObjectNode job) {

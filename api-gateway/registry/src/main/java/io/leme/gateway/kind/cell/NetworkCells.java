@@ -2,7 +2,6 @@ package io.leme.gateway.kind.cell;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.LabelSelectorText;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.ServiceType;
@@ -19,9 +18,6 @@ final class NetworkCells {
     private NetworkCells() {}
 
     static void addTo(CellFunctions cells) {
-        cells.text(
-                "service-cluster-ip",
-                service -> CellFunctions.orNone(service.at("/spec/clusterIP").asText("")));
         cells.text("service-external-ip", NetworkCells::externalIp);
         cells.text("service-ports", NetworkCells::ports);
         cells.text("endpoints", NetworkCells::endpoints);
@@ -31,11 +27,7 @@ final class NetworkCells {
         cells.text("ingress-address", ingress -> String.join(",", addresses(ingress)));
         cells.text("ingress-ports", each -> each.at("/spec/tls").isEmpty() ? "80" : "80, 443");
         cells.text("class-parameters", NetworkCells::parameters);
-        cells.text(
-                "pod-selector",
-                each -> CellFunctions.orNone(LabelSelectorText.of(each.at("/spec/podSelector"))));
         cells.text("parent-ref", NetworkCells::parent);
-        cells.text("cidrs", each -> String.join(",", TextList.of(each.at("/spec/cidrs"))));
     }
 
     private static String externalIp(ObjectNode service) {

@@ -2,7 +2,6 @@ package io.leme.gateway.kind.cell;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.LabelSelectorText;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.view.ContainerView;
 import io.leme.machinery.view.PodView;
@@ -21,21 +20,6 @@ final class PodCells {
         cells.timed("pod-restarts", PodCells::restarts);
         cells.text("pod-address", PodCells::address);
         cells.text("pod-readiness-gates", PodCells::readinessGates);
-        cells.text("template-containers", pod -> names(pod.at("/template/spec/containers")));
-        cells.text("template-images", pod -> images(pod.at("/template/spec/containers")));
-        cells.text(
-                "template-labels",
-                pod ->
-                        CellFunctions.orNone(
-                                LabelSelectorText.ofMap(pod.at("/template/metadata/labels"))));
-    }
-
-    static String names(JsonNode containers) {
-        return String.join(",", CellFunctions.texts(containers, "name"));
-    }
-
-    static String images(JsonNode containers) {
-        return String.join(",", CellFunctions.texts(containers, "image"));
     }
 
     private static String ready(ObjectNode pod) {

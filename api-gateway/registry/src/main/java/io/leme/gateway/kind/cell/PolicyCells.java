@@ -16,7 +16,6 @@ final class PolicyCells {
     private PolicyCells() {}
 
     static void addTo(CellFunctions cells) {
-        cells.text("bound-role", PolicyCells::role);
         cells.text("bound-users", each -> subjects(each, "User"));
         cells.text("bound-groups", each -> subjects(each, "Group"));
         cells.text("bound-accounts", each -> subjects(each, "ServiceAccount"));
@@ -27,24 +26,9 @@ final class PolicyCells {
         cells.text(
                 "pod-certificate-state",
                 each -> each.at("/status/conditions/0/type").asText("Pending"));
-        cells.text(
-                "user-annotations",
-                each ->
-                        CellFunctions.orNone(
-                                LabelSelectorText.ofMap(
-                                        each.at("/spec/unverifiedUserAnnotations"))));
         cells.text("missing-priority-level", PolicyCells::missingLevel);
-        cells.flag("global-default", each -> each.path("globalDefault").asBoolean(false));
-        cells.number("webhooks", each -> each.path("webhooks").size());
-        cells.number("validations", each -> each.at("/spec/validations").size());
-        cells.number("mutations", each -> each.at("/spec/mutations").size());
         cells.text("param-kind", PolicyCells::paramKind);
         cells.text("param-ref", PolicyCells::paramRef);
-    }
-
-    private static String role(ObjectNode binding) {
-        JsonNode role = binding.path("roleRef");
-        return role.path("kind").asText("") + "/" + role.path("name").asText("");
     }
 
     private static String subjects(ObjectNode binding, String kind) {

@@ -36,25 +36,9 @@ final class StorageCells {
         cells.text("volume-access-modes", each -> modes(each.at("/spec/accessModes")));
         cells.text("volume-claim", StorageCells::claim);
         cells.text("storage-class-name", StorageCells::className);
-        cells.flag("expansion", each -> each.path("allowVolumeExpansion").asBoolean(false));
-        cells.flag("attached", each -> each.at("/status/attached").asBoolean(false));
         cells.flag("attach-required", each -> each.at("/spec/attachRequired").asBoolean(true));
-        cells.flag("pod-info", each -> each.at("/spec/podInfoOnMount").asBoolean(false));
-        cells.flag("tracks-capacity", each -> each.at("/spec/storageCapacity").asBoolean(false));
-        cells.flag("republish", each -> each.at("/spec/requiresRepublish").asBoolean(false));
         cells.text("token-requests", StorageCells::tokenRequests);
-        cells.text(
-                "lifecycle-modes",
-                each ->
-                        CellFunctions.orNone(
-                                String.join(
-                                        ",", TextList.of(each.at("/spec/volumeLifecycleModes")))));
-        cells.number("node-drivers", each -> each.at("/spec/drivers").size());
         cells.text("claim-state", StorageCells::claimState);
-        cells.timed(
-                "taint-age",
-                (rule, now) ->
-                        CellFunctions.since(rule.at("/spec/taint/timeAdded"), now).orElse(""));
     }
 
     private static String phase(ObjectNode object) {

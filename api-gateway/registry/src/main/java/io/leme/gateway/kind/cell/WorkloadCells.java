@@ -2,7 +2,6 @@ package io.leme.gateway.kind.cell;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.LabelSelectorText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,27 +14,8 @@ final class WorkloadCells {
 
     static void addTo(CellFunctions cells) {
         cells.text("replicas-ready", WorkloadCells::replicasReady);
-        cells.text("containers", each -> PodCells.names(containers(each)));
-        cells.text("images", each -> PodCells.images(containers(each)));
-        cells.text(
-                "label-selector",
-                each -> CellFunctions.orNone(LabelSelectorText.of(each.at("/spec/selector"))));
-        cells.text(
-                "map-selector",
-                each -> CellFunctions.orNone(LabelSelectorText.ofMap(each.at("/spec/selector"))));
-        cells.text(
-                "template-node-selector",
-                each ->
-                        CellFunctions.orNone(
-                                LabelSelectorText.ofMap(
-                                        each.at("/spec/template/spec/nodeSelector"))));
         cells.text("controller", WorkloadCells::controller);
-        cells.text("scale-target", WorkloadCells::scaleTarget);
         cells.text("autoscaler-targets", WorkloadCells::targets);
-    }
-
-    private static JsonNode containers(ObjectNode object) {
-        return object.at("/spec/template/spec/containers");
     }
 
     private static String replicasReady(ObjectNode object) {
@@ -57,11 +37,6 @@ final class WorkloadCells {
             }
         }
         return CellFunctions.NONE;
-    }
-
-    private static String scaleTarget(ObjectNode autoscaler) {
-        JsonNode target = autoscaler.at("/spec/scaleTargetRef");
-        return target.path("kind").asText("") + "/" + target.path("name").asText("");
     }
 
     private static String targets(ObjectNode autoscaler) {

@@ -1,6 +1,7 @@
 package io.leme.gateway.kind.certificate;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.SignerValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.KubernetesTime;
@@ -10,7 +11,6 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -45,7 +45,7 @@ record IssuedPodCertificate(ValidatedField status, ValidatedField spec, Instant 
             return;
         }
         names(leaf);
-        requireTimes();
+        RuleTable.check("issued-certificate-times", status);
         if (status.errors().isEmpty()) {
             times(leaf);
         }
@@ -80,19 +80,6 @@ record IssuedPodCertificate(ValidatedField status, ValidatedField spec, Instant 
                                         each,
                                         "leaf certificate should not contain invalid"
                                                 + " EmailAddress"));
-    }
-
-    private void requireTimes() {
-        for (String field : List.of("notBefore", "notAfter")) {
-            if (!status.at(field).isPresent()) {
-                status.at(field)
-                        .required("must be present and consistent with the issued certificate");
-            }
-        }
-        if (!refresh().isPresent()) {
-            refresh()
-                    .required("must be present and in the range [notbefore+10min, notafter-10min]");
-        }
     }
 
     /// Only the first mistake is reported.

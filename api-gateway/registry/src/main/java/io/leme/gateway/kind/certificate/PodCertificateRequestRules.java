@@ -14,7 +14,6 @@ import java.util.List;
 ///
 /// @param clock with which the beginning of an issued certificate is compared
 public record PodCertificateRequestRules(InstantSource clock) implements KindRules {
-    private static final int MAX_UID_BYTES = 128;
     private static final int MAX_STUB_BYTES = 10 * 1024;
     private static final List<String> OUTCOMES = List.of("Issued", "Denied", "Failed");
 
@@ -22,12 +21,6 @@ public record PodCertificateRequestRules(InstantSource clock) implements KindRul
     @Override
     public void validateCreate(ValidatedField request) {
         ValidatedField spec = request.at("spec");
-        for (String field : List.of("podUID", "serviceAccountUID", "nodeUID")) {
-            if (!spec.at(field).isNonEmpty()) {
-                spec.at(field).invalid("", "must not be empty");
-            }
-            spec.at(field).requireAtMostBytes(MAX_UID_BYTES);
-        }
         ValidatedField seconds = spec.at("maxExpirationSeconds");
         long least = SignerValidation.MIN_LIFETIME_SECONDS;
         long most = SignerValidation.maxLifetimeSeconds(spec.at("signerName").text());

@@ -2,6 +2,7 @@ package io.leme.gateway.kind.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
@@ -12,7 +13,6 @@ import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ZeroValues;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.FieldError;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,17 +69,15 @@ public final class EventStrategy implements ResourceStrategy {
     public List<FieldError> validate(ObjectNode event) {
         List<FieldError> errors = problems(event);
         if (ofEventsV1) {
-            EventsV1Validation.check(event, errors);
+            RuleTable.check("new-events-v1-event", ValidatedField.root(event, errors));
         }
         return errors;
     }
 
     private List<FieldError> problems(ObjectNode event) {
         List<FieldError> errors = new ArrayList<>();
-        EventValidation.check(
-                ValidatedField.root(event, errors),
-                ObjectMeta.of(event).namespace(),
-                ofEventsV1 ? "reportingController" : "reportingComponent");
+        RuleTable.check(
+                ofEventsV1 ? "events-v1-event" : "core-event", ValidatedField.root(event, errors));
         return errors;
     }
 

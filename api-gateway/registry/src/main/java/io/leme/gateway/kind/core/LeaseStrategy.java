@@ -1,7 +1,8 @@
 package io.leme.gateway.kind.core;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.RuleTable;
+import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.ResourceStrategy;
@@ -45,22 +46,7 @@ public final class LeaseStrategy implements ResourceStrategy {
     @Override
     public List<FieldError> validate(ObjectNode object) {
         List<FieldError> errors = new ArrayList<>();
-        JsonNode duration = object.at("/spec/leaseDurationSeconds");
-        if (duration.isNumber() && duration.asLong() <= 0) {
-            errors.add(
-                    FieldError.invalid(
-                            "spec.leaseDurationSeconds",
-                            duration.asLong(),
-                            "must be greater than 0"));
-        }
-        JsonNode transitions = object.at("/spec/leaseTransitions");
-        if (transitions.isNumber() && transitions.asLong() < 0) {
-            errors.add(
-                    FieldError.invalid(
-                            "spec.leaseTransitions",
-                            transitions.asLong(),
-                            "must be greater than or equal to 0"));
-        }
+        RuleTable.check("lease", ValidatedField.root(object, errors));
         return errors;
     }
 

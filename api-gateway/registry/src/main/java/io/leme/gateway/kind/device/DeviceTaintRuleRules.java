@@ -3,15 +3,10 @@ package io.leme.gateway.kind.device;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
-import io.leme.gateway.kind.validation.DomainNameValidation;
-import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.format.NameRules;
 import java.time.InstantSource;
-import java.util.List;
-import java.util.function.Function;
 
-/// Device taint rules: the devices that they select, and the time from which tolerations count.
+/// Device taint rules: the time from which tolerations count.
 public record DeviceTaintRuleRules(InstantSource clock) implements KindRules {
     private static final String TIME_ADDED = "timeAdded";
 
@@ -35,23 +30,5 @@ public record DeviceTaintRuleRules(InstantSource clock) implements KindRules {
                 && taint.path(TIME_ADDED).equals(before.path(TIME_ADDED))) {
             taint.put(TIME_ADDED, KubernetesTime.seconds(clock.instant()));
         }
-    }
-
-    /// An empty name selects nothing, and is a mistake.
-    @Override
-    public void validate(ValidatedField rule) {
-        ValidatedField selector = rule.at("spec").at("deviceSelector");
-        name(selector.at("driver"), DomainNameValidation::driver);
-        name(selector.at("pool"), DomainNameValidation::pool);
-        if (selector.at("device").isPresent()) {
-            selector.at("device").validate(NameRules::dnsLabel);
-        }
-    }
-
-    private static void name(ValidatedField name, Function<String, List<String>> rule) {
-        if (name.isPresent()) {
-            name.requireNonEmpty();
-        }
-        name.validateIfNonEmpty(rule);
     }
 }

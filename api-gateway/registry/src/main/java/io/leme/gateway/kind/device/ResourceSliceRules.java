@@ -1,12 +1,11 @@
 package io.leme.gateway.kind.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.DomainNameValidation;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.format.NameRules;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -45,33 +44,14 @@ public final class ResourceSliceRules implements KindRules {
     public void validate(ValidatedField slice) {
         ValidatedField spec = slice.at("spec");
         nodes(spec);
-        boolean perDevice = spec.at("perDeviceNodeSelection").isTrue();
+
         for (ValidatedField device : spec.at("devices").elements()) {
-            device.at("name").validate(NameRules::dnsLabel);
-            boolean choosesNodes =
-                    NODES.subList(0, 3).stream().anyMatch(each -> device.at(each).isPresent());
-            if (choosesNodes && !perDevice) {
-                device.with(NullNode.getInstance())
-                        .invalid(
-                                "`nodeName`, `nodeSelector` and `allNodes` can only be set if "
-                                        + "`perDeviceNodeSelection` is set to true in the "
-                                        + "ResourceSlice spec");
-            }
+            RuleTable.check("slice-device", device);
             attributes(device.at("attributes"));
         }
     }
 
     private static void nodes(ValidatedField spec) {
-        ValidatedField name = spec.at("nodeName");
-        if (name.isPresent() && !name.isNonEmpty()) {
-            name.invalid("must be either unset or set to a non-empty string");
-        }
-        name.validateIfNonEmpty(NameRules::dnsSubdomain);
-        for (String flag : NODES.subList(2, 4)) {
-            if (spec.at(flag).isPresent() && !spec.at(flag).isTrue()) {
-                spec.at(flag).invalid("must be either unset or set to true");
-            }
-        }
         List<String> chosen =
                 NODES.stream()
                         .filter(each -> isChosen(spec.at(each)))

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.network.allocation.IpFamily;
+import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.ObjectMeta;
@@ -15,7 +16,6 @@ import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.FieldError;
-import io.leme.machinery.meta.status.FieldErrors;
 import io.leme.machinery.view.ServiceView;
 import java.util.List;
 import java.util.function.Consumer;
@@ -159,12 +159,7 @@ record ServiceFamilies(ServiceNetwork network) {
     }
 
     private static void require(ObjectNode service, Consumer<ValidatedField> ofSpec) {
-        List<FieldError> errors =
-                FieldErrors.collect(
-                        found -> ofSpec.accept(ValidatedField.root(service, found).at("spec")));
-        if (!errors.isEmpty()) {
-            throw invalid(service, errors);
-        }
+        SubresourceWrites.require(KIND, service, root -> ofSpec.accept(root.at("spec")));
     }
 
     static ApiException invalid(ObjectNode service, List<FieldError> errors) {

@@ -11,7 +11,6 @@ import java.util.List;
 /// Certificate signing requests: the request is PEM, and is signed with the key in it. Its signer
 /// checks what it asks for.
 public final class CertificateSigningRequestRules implements KindRules {
-    private static final String LEGACY_SIGNER = "kubernetes.io/legacy-unknown";
 
     private final InstantSource clock;
 
@@ -44,14 +43,6 @@ public final class CertificateSigningRequestRules implements KindRules {
         return subresource.isEmpty()
                 ? List.of(List.of("f:metadata"))
                 : KindRules.super.ownableFields(subresource);
-    }
-
-    @Override
-    public void validate(ValidatedField request) {
-        ValidatedField signer = request.at("spec").at("signerName");
-        if (signer.text().equals(LEGACY_SIGNER)) {
-            signer.invalid("the legacy signerName is not allowed via this API version");
-        }
     }
 
     /// This is checked only once, because `spec` never changes.

@@ -3,29 +3,9 @@ package io.leme.gateway.kind.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.format.NameRules;
-import java.util.HashSet;
-import java.util.Set;
 
-/// CSI nodes: the topology keys of their drivers. Of a driver that is there, only the number of
-/// volumes may change.
+/// CSI nodes: only the volume limit of a registered driver may change.
 public final class CsiNodeRules implements KindRules {
-    @Override
-    public void validate(ValidatedField node) {
-        for (ValidatedField driver : drivers(node).elements()) {
-            Set<String> seen = new HashSet<>();
-            for (ValidatedField key : driver.at("topologyKeys").elements()) {
-                if (!key.isNonEmpty()) {
-                    driver.required("");
-                }
-                if (!seen.add(key.text())) {
-                    driver.duplicateOf(key.text());
-                }
-                NameRules.qualifiedName(key.text())
-                        .forEach(problem -> driver.invalid(key.text(), problem));
-            }
-        }
-    }
 
     @Override
     public void validateUpdate(ValidatedField node, ObjectNode current) {
@@ -33,7 +13,7 @@ public final class CsiNodeRules implements KindRules {
             for (JsonNode after : node.tree().at("/spec/drivers")) {
                 boolean same = after.path("name").equals(before.path("name"));
                 if (same && !withoutCount(after).equals(withoutCount(before))) {
-                    drivers(node).with(after).invalid("field is immutable");
+                    node.at("spec").at("drivers").with(after).invalid("field is immutable");
                 }
             }
         }
@@ -41,9 +21,5 @@ public final class CsiNodeRules implements KindRules {
 
     private static JsonNode withoutCount(JsonNode driver) {
         return ((ObjectNode) driver.deepCopy()).without("allocatable");
-    }
-
-    private static ValidatedField drivers(ValidatedField node) {
-        return node.at("spec").at("drivers");
     }
 }

@@ -6,12 +6,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.IpAddressValidation;
 import io.leme.gateway.kind.validation.ResourceNameValidation;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.status.FieldError;
-import io.leme.machinery.view.ApiEnum;
-import io.leme.machinery.view.TaintEffect;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +17,6 @@ import java.util.Set;
 
 /// Nodes: their taints, and what is set once, the networks of their pods and the provider's name.
 public final class NodeRules implements KindRules {
-    private static final List<String> EFFECTS = ApiEnum.texts(TaintEffect.values());
 
     /// `podCIDR` is the first of `podCIDRs`; if they differ it wins, because older clients set it
     /// alone.
@@ -75,15 +72,8 @@ public final class NodeRules implements KindRules {
     static void taints(ValidatedField taints) {
         Set<String> seen = new HashSet<>();
         for (ValidatedField taint : taints.elements()) {
-            ValidatedField effect = taint.at("effect");
-            taint.at("key").validate(NameRules::qualifiedName);
-            taint.at("value").validate(NameRules::labelValue);
-            if (!effect.isNonEmpty()) {
-                effect.required("");
-            } else if (!EFFECTS.contains(effect.text())) {
-                effect.notSupported(EFFECTS);
-            }
-            if (!seen.add(effect.text() + " " + taint.at("key").text())) {
+            RuleTable.check("taint", taint);
+            if (!seen.add(taint.at("effect").text() + " " + taint.at("key").text())) {
                 taint.with(internalForm(taint))
                         .duplicate("taints must be unique by key and effect pair");
             }

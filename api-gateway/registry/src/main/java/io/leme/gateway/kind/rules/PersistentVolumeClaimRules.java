@@ -1,7 +1,6 @@
 package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.kind.validation.ResourceNameValidation;
@@ -88,43 +87,6 @@ public final class PersistentVolumeClaimRules implements KindRules {
             ObjectNode local = reference.deepCopy();
             local.remove("namespace");
             spec.set(SOURCE, local);
-        }
-    }
-
-    @Override
-    public void validate(ValidatedField claim) {
-        ValidatedField spec = claim.at("spec");
-        ValidatedField modes = spec.at("accessModes");
-        List<String> asked = modes.texts();
-        if (asked.contains("ReadWriteOncePod") && asked.size() > 1) {
-            modes.forbidden("may not use ReadWriteOncePod with other access modes");
-        }
-
-        checkSources(spec);
-    }
-
-    private static void checkSources(ValidatedField spec) {
-        JsonNode old = spec.at(SOURCE).value();
-        JsonNode reference = spec.at(REFERENCE).value();
-        if (old.isObject()
-                && reference.isObject()
-                && List.of("apiGroup", "kind", "name").stream()
-                        .anyMatch(part -> !text(old, part).equals(text(reference, part)))) {
-            spec.invalid(JsonNodeFactory.instance.objectNode(), "must match dataSourceRef");
-        }
-        for (String source : List.of(SOURCE, REFERENCE)) {
-            ValidatedField from = spec.at(source);
-            if (from.isPresent()) {
-                from.at("name").requireNonEmpty();
-                from.at("kind").requireNonEmpty();
-                boolean core = !from.at("apiGroup").isNonEmpty();
-                if (core && !from.at("kind").text().equals("PersistentVolumeClaim")) {
-                    from.invalid(
-                            from.at("kind").text(),
-                            "must be 'PersistentVolumeClaim' when referencing the default "
-                                    + "apiGroup");
-                }
-            }
         }
     }
 

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.pod.SchedulingValidation;
-import io.leme.gateway.kind.validation.pod.VolumeValidation;
+import io.leme.gateway.kind.validation.VolumeValidation;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ReclaimPolicy;
@@ -93,23 +93,8 @@ public final class PersistentVolumeRules implements KindRules {
                 amount.invalid("must be greater than zero");
             }
         }
-        List<String> sources =
-                sources(spec.value()).properties().stream()
-                        .map(entry -> entry.getKey())
-                        .sorted()
-                        .toList();
-        if (sources.isEmpty()) {
-            spec.required("must specify a volume type");
-        }
-        sources.stream()
-                .skip(1)
-                .forEach(
-                        each -> spec.at(each).forbidden("may not specify more than 1 volume type"));
-        sources.stream().limit(1).forEach(each -> VolumeValidation.content(spec.at(each), each));
-        SchedulingValidation.nodeSelector(spec.at("nodeAffinity").at("required"));
-        if (spec.at("csi").isPresent()) {
-            spec.at("csi").at("volumeHandle").requireNonEmpty();
-        }
+        VolumeValidation.source(spec, NOT_SOURCES);
+        RuleTable.check("persistent-volume-spec", spec);
         ValidatedField policy = spec.at("persistentVolumeReclaimPolicy");
         if (policy.is(ReclaimPolicy.RECYCLE)
                 && ROOT.matcher(spec.at("hostPath").at("path").text()).matches()) {

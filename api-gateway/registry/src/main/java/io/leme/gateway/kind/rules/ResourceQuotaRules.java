@@ -2,6 +2,7 @@ package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ResourceNameValidation;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
 import java.util.List;
 import java.util.Set;
@@ -16,15 +17,6 @@ public final class ResourceQuotaRules implements KindRules {
                     "NotTerminating",
                     "NotBestEffort",
                     "PriorityClass",
-                    "CrossNamespacePodAffinity");
-
-    /// Scopes that either hold for a pod or don't.
-    private static final Set<String> WITHOUT_VALUES =
-            Set.of(
-                    BEST_EFFORT,
-                    "NotBestEffort",
-                    "Terminating",
-                    "NotTerminating",
                     "CrossNamespacePodAffinity");
 
     private static final Set<String> OF_PODS =
@@ -53,7 +45,8 @@ public final class ResourceQuotaRules implements KindRules {
         conflicts(names, scopes);
         ValidatedField chosen = spec.at("scopeSelector").at("matchExpressions");
         for (ValidatedField requirement : chosen.elements()) {
-            requirement(requirement, chosen);
+            // Errors name the list, not the requirement, as in Kubernetes.
+            requirement(chosen.with(requirement.value()));
             unfit(requirement.at("scopeName").text(), hard, chosen);
         }
         conflicts(
@@ -97,37 +90,10 @@ public final class ResourceQuotaRules implements KindRules {
         }
     }
 
-    /// Errors name the list, not the requirement, as in Kubernetes.
-    private static void requirement(ValidatedField requirement, ValidatedField list) {
-        ValidatedField scope = list.at("scopeName").with(requirement.at("scopeName").value());
-        ValidatedField operator = list.at("operator").with(requirement.at("operator").value());
-        ValidatedField values = list.at("values").with(requirement.at("values").value());
-        if (!isKnown(scope.text())) {
-            scope.invalid("unsupported scope");
+    private static void requirement(ValidatedField requirement) {
+        if (!isKnown(requirement.at("scopeName").text())) {
+            requirement.at("scopeName").invalid("unsupported scope");
         }
-        if (WITHOUT_VALUES.contains(scope.text()) && !operator.text().equals("Exists")) {
-            operator.invalid(
-                    "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, "
-                            + "ResourceQuotaScopeNotTerminating, ResourceQuotaScopeBestEffort, "
-                            + "ResourceQuotaScopeNotBestEffort or "
-                            + "ResourceQuotaScopeCrossNamespacePodAffinity");
-        }
-        switch (operator.text()) {
-            case "In", "NotIn" -> {
-                if (!values.isNonEmpty()) {
-                    values.required(
-                            "must be at least one value when `operator` is 'In' or 'NotIn' for "
-                                    + "scope selector");
-                }
-            }
-            case "Exists", "DoesNotExist" -> {
-                if (values.isNonEmpty()) {
-                    values.invalid(
-                            "must be no value when `operator` is 'Exist' or 'DoesNotExist' for "
-                                    + "scope selector");
-                }
-            }
-            default -> operator.invalid("not a valid selector operator");
-        }
+        RuleTable.check("scope-requirement", requirement);
     }
 }

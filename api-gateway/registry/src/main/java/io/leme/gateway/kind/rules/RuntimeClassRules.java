@@ -2,8 +2,8 @@ package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ResourceNameValidation;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.pod.SchedulingValidation;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -21,7 +21,7 @@ public final class RuntimeClassRules implements KindRules {
             ResourceNameValidation.quantity(amount);
         }
         ValidatedField scheduling = runtime.at("scheduling");
-        SchedulingValidation.nodes(scheduling);
+        RuleTable.check("runtime-scheduling", scheduling);
         Set<Object> seen = new HashSet<>();
         for (ValidatedField toleration : scheduling.at("tolerations").elements()) {
             ObjectNode compared = toleration.value().deepCopy();

@@ -3,6 +3,7 @@ package io.leme.gateway.kind.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.GroupKind;
@@ -78,14 +79,7 @@ final class SigningRequestStatus {
         Set<String> types = new HashSet<>();
         for (ValidatedField condition : conditions.elements()) {
             String type = condition.at("type").text();
-            condition.at("type").requireNonEmpty();
-            ValidatedField value = condition.at("status");
-            value.requireNonEmpty();
-            List<String> allowed =
-                    FINAL.contains(type) ? List.of("True") : List.of("False", "True", "Unknown");
-            if (value.isNonEmpty() && !allowed.contains(value.text())) {
-                value.notSupported(allowed);
-            }
+            RuleTable.check("signing-condition", condition);
             if (!types.add(type)) {
                 condition.at("type").duplicate();
             }

@@ -9,8 +9,9 @@ import io.leme.machinery.codec.syntax.JsonSyntax;
 import io.leme.machinery.codec.syntax.TreeMeter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 
-/// Reads annotations that hold JSON, and reports those that can't be read.
+/// Reads JSON in annotations and in the data of secrets, and reports syntax errors.
 public final class AnnotationJson {
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
@@ -19,12 +20,20 @@ public final class AnnotationJson {
 
     /// Missing if the annotation is empty, or was reported.
     public static JsonNode value(ValidatedField annotations, String key) {
-        byte[] text = annotations.at(key).text().getBytes(StandardCharsets.UTF_8);
+        return read(annotations.at(key).text().getBytes(StandardCharsets.UTF_8), annotations, key);
+    }
+
+    /// The error shows at most one character of the secret data.
+    static void checkSecret(ValidatedField data) {
+        read(Base64.getMimeDecoder().decode(data.text()), data, "<secret contents redacted>");
+    }
+
+    private static JsonNode read(byte[] text, ValidatedField field, String shown) {
         new TreeMeter().add(TreeCost.ofJson(text));
         try {
             return JSON.readTree(text);
         } catch (IOException unreadable) {
-            annotations.invalid(key, JsonSyntax.problem(text, unreadable));
+            field.invalid(shown, JsonSyntax.problem(text, unreadable));
             return MissingNode.getInstance();
         }
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Validates the type `Condition`, which the newer kinds share.
-public final class ConditionValidation {
+final class ConditionValidation {
     private static final String REASON_FORM = "[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?";
     private static final Pattern REASON = Pattern.compile(REASON_FORM);
     private static final String REASON_RULE =
@@ -21,7 +21,7 @@ public final class ConditionValidation {
 
     private ConditionValidation() {}
 
-    public static void check(ValidatedField condition) {
+    static void check(ValidatedField condition) {
         ValidatedField type = condition.at("type");
         if (!type.isNonEmpty()) {
             type.required("is required");

@@ -29,12 +29,12 @@ public final class DomainNameValidation {
     private DomainNameValidation() {}
 
     /// A provisioner is a qualified name in any case.
-    public static List<String> provisioner(String name) {
+    static List<String> provisioner(String name) {
         return NameRules.qualifiedName(name.toLowerCase(Locale.ROOT));
     }
 
     /// The name of a CSI or device driver: a subdomain in any case.
-    public static List<String> driver(String name) {
+    static List<String> driver(String name) {
         List<String> problems = new ArrayList<>();
         if (name.length() > MAX_DRIVER_NAME) {
             problems.add("may not be more than " + MAX_DRIVER_NAME + " bytes");
@@ -66,7 +66,7 @@ public final class DomainNameValidation {
     }
 
     /// As [#attribute], with a domain.
-    public static List<String> qualifiedAttribute(String name) {
+    static List<String> qualifiedAttribute(String name) {
         List<String> problems = new ArrayList<>(attribute(name));
         if (!name.contains("/")) {
             problems.add("a fully qualified name must be a domain and a name separated by a slash");
@@ -75,14 +75,14 @@ public final class DomainNameValidation {
     }
 
     /// The name of a pool of devices: subdomains that are parted by slashes.
-    public static List<String> pool(String name) {
+    static List<String> pool(String name) {
         return Arrays.stream(name.split("/", -1))
                 .flatMap(part -> NameRules.dnsSubdomain(part).stream())
                 .toList();
     }
 
     /// A resource that is none of Kubernetes itself.
-    public static List<String> extendedResource(String name) {
+    static List<String> extendedResource(String name) {
         boolean extended =
                 !ResourceNameValidation.isNative(name)
                         && !name.startsWith("requests.")
@@ -91,13 +91,13 @@ public final class DomainNameValidation {
     }
 
     /// The name of a variable of an admission policy.
-    public static List<String> celIdentifier(String name) {
+    static List<String> celIdentifier(String name) {
         boolean valid = C_IDENTIFIER.matcher(name).matches() && !CEL_RESERVED.contains(name);
         return valid ? List.of() : List.of("must be a valid CEL identifier");
     }
 
     /// The name of a signer of certificates, `DOMAIN/NAME`.
-    public static void signer(ValidatedField signer) {
+    static void signer(ValidatedField signer) {
         String[] parts = signer.text().split("/", -1);
         if (parts.length != 2) {
             signer.invalid(
@@ -152,7 +152,7 @@ public final class DomainNameValidation {
     }
 
     /// A domain with at least three segments.
-    public static void fullyQualified(ValidatedField name) {
+    static void fullyQualified(ValidatedField name) {
         domain(name, 3, "three");
     }
 
@@ -171,5 +171,20 @@ public final class DomainNameValidation {
             name.invalid(
                     "should be a domain with at least " + count + " segments separated by dots");
         }
+    }
+
+    /// A search domain of a pod's resolver, which may end with a dot.
+    static void searchDomain(ValidatedField search) {
+        String domain = search.text().replaceFirst("\\.$", "");
+        if (!search.text().equals(".")) {
+            NameRules.searchDomain(domain).forEach(each -> search.invalid(domain, each));
+        }
+    }
+
+    /// `VERSION` or `GROUP/VERSION`.
+    static List<String> groupVersion(String text) {
+        return text.indexOf('/') == text.lastIndexOf('/')
+                ? List.of()
+                : List.of("unexpected GroupVersion string: " + text);
     }
 }

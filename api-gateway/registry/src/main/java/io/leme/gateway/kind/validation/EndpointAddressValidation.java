@@ -4,13 +4,12 @@ import io.leme.machinery.meta.format.IpAddress;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/// Validates the addresses that services send to. They can't be ones that mean something else on
-/// each node.
+/// Validates the addresses of endpoints, which may not be unspecified, loopback or link-local.
 public final class EndpointAddressValidation {
     private EndpointAddressValidation() {}
 
     /// An address of Endpoints, whose syntax is reported twice, as in Kubernetes.
-    public static void address(ValidatedField address) {
+    static void address(ValidatedField address) {
         IpAddressValidation.address(address);
         if (IpAddress.parse(address.text()).isEmpty()) {
             address.invalid(address.text(), "must be a valid IP address");
@@ -48,7 +47,7 @@ public final class EndpointAddressValidation {
     }
 
     /// Validates an address that can be parsed.
-    public static void reachable(ValidatedField field) {
+    static void reachable(ValidatedField field) {
         Optional<IpAddress> read = IpAddress.parse(field.text());
         if (read.isEmpty()) {
             return;

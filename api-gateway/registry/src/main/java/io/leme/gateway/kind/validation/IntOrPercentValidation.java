@@ -45,15 +45,21 @@ public final class IntOrPercentValidation {
                 : BigInteger.ZERO;
     }
 
-    /// A port number, or 0 for none.
-    public static void optionalPort(ValidatedField port) {
-        if (port.number() != 0) {
-            port(port);
+    /// The end of a range of ports that begins at the field `port`.
+    static void endPort(ValidatedField end) {
+        ValidatedField first = end.sibling("port");
+        if (first.value().isTextual()) {
+            end.invalid("may not be specified when `port` is non-numeric");
+            return;
         }
+        if (end.number() < first.number()) {
+            end.invalid("must be greater than or equal to `port`");
+        }
+        port(end);
     }
 
     /// A port number or port name.
-    public static void port(ValidatedField port) {
+    static void port(ValidatedField port) {
         if (port.value().isTextual()) {
             port.validate(NameRules::portName);
         } else if (port.number() < 1 || port.number() > 65_535) {

@@ -2,7 +2,6 @@ package io.leme.gateway.kind.validation;
 
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.machinery.meta.format.NameRules;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,9 +13,7 @@ public final class IpAddressValidation {
         problems(address.text()).forEach(problem -> address.invalid(address.text(), problem));
     }
 
-    /// Validates the optional name of a load balancer.
-    public static void hostName(ValidatedField name) {
-        name.validateIfNonEmpty(NameRules::dnsSubdomain);
+    static void notAnAddress(ValidatedField name) {
         if (IpAddress.isLiteral(name.text())) {
             name.invalid("must be a DNS name, not an IP address");
         }
@@ -44,5 +41,19 @@ public final class IpAddressValidation {
             network.invalid("must not have bits set beyond the prefix length");
         }
         return read;
+    }
+
+    /// An `ipBlock` of a network policy: the exceptions are inside its network.
+    static void block(ValidatedField block) {
+        IpNetwork whole = network(block.at("cidr")).orElse(null);
+        if (whole == null) {
+            return;
+        }
+        for (ValidatedField except : block.at("except").elements()) {
+            network(except)
+                    .filter(part ->
+                            !whole.contains(part) || part.prefixLength() == whole.prefixLength())
+                    .ifPresent(_ -> except.invalid("must be a strict subset of `cidr`"));
+        }
     }
 }

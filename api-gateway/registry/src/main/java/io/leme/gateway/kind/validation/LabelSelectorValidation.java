@@ -6,59 +6,17 @@ import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.FieldErrors;
-import java.util.function.Consumer;
 
 /// Validates label selectors, and maps of labels other than `metadata.labels`.
 public final class LabelSelectorValidation {
     private LabelSelectorValidation() {}
 
-    /// `matchLabels` and `matchExpressions`.
-    public static void check(ValidatedField selector) {
-        labels(selector.at("matchLabels"));
-        for (ValidatedField requirement : selector.at("matchExpressions").elements()) {
-            requirement(requirement, LabelSelectorValidation::unknownOperator);
-            requirement
-                    .at("values")
-                    .elements()
-                    .forEach(value -> value.validate(NameRules::labelValue));
-        }
-    }
-
-    /// Whether [#check] finds no error.
+    /// Whether the selector has no errors.
     public static boolean isValid(ValidatedField selector) {
-        return FieldErrors.collect(
-                        errors -> check(new ValidatedField("", selector.value(), errors)))
+        return FieldErrors.collect(errors ->
+                        RuleTable.check(
+                                "label-selector", ValidatedField.root(selector.value(), errors)))
                 .isEmpty();
-    }
-
-    /// Validates a requirement: its key, its operator, and whether it has the values that the
-    /// operator needs.
-    ///
-    /// @param otherwise validates requirements whose operator is not one of `In`, `NotIn`, `Exists`
-    ///   and `DoesNotExist`
-    public static void requirement(ValidatedField requirement, Consumer<ValidatedField> otherwise) {
-        ValidatedField values = requirement.at("values");
-        switch (requirement.at("operator").text()) {
-            case "In", "NotIn" -> {
-                if (!values.isNonEmpty()) {
-                    values.required("must be specified when `operator` is 'In' or 'NotIn'");
-                }
-            }
-            case "Exists", "DoesNotExist" -> {
-                if (values.isNonEmpty()) {
-                    values.forbidden(
-                            "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
-                }
-            }
-            default -> otherwise.accept(requirement);
-        }
-        requirement.at("key").validate(NameRules::qualifiedName);
-    }
-
-    /// Adds the error for an unknown operator.
-    public static void unknownOperator(ValidatedField requirement) {
-        ValidatedField operator = requirement.at("operator");
-        operator.invalid(operator.text(), "not a valid selector operator");
     }
 
     /// Validates keys and values of labels; errors name the map as a whole.

@@ -8,39 +8,32 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /// Validates the elements of lists, and which fields of a structure are there.
-public final class ListValidation {
+final class ListValidation {
     private static final String ANY = "*";
 
     private ListValidation() {}
 
-    /// Every element is one of these strings.
-    public static Consumer<ValidatedField> eachOf(List<String> values) {
-        return list -> list.elements().forEach(each -> each.oneOf(values));
-    }
-
-    /// No element is empty.
-    public static void filled(ValidatedField list) {
-        list.elements().forEach(ValidatedField::requireNonEmpty);
-    }
-
     /// No key of a map is empty.
-    public static void keys(ValidatedField map) {
+    static void keys(ValidatedField map) {
         if (map.value().has("")) {
             map.invalid("", "field can not be empty.");
         }
     }
 
-    /// The elements of a list with several have names.
-    public static void named(ValidatedField list) {
-        if (list.value().size() > 1) {
-            list.elements().forEach(each -> each.at("name").requireNonEmpty());
+    /// No number is less than the one before it.
+    static void ascending(ValidatedField list) {
+        for (int i = 1; i < list.value().size(); i++) {
+            if (list.value().path(i).asLong() < list.value().path(i - 1).asLong()) {
+                list.invalid("must be ordered");
+                return;
+            }
         }
     }
 
     /// No two elements are equal in a field. Elements without it are left out.
     ///
     /// @param field empty to compare the elements themselves
-    public static Consumer<ValidatedField> unique(String field) {
+    static Consumer<ValidatedField> unique(String field) {
         return list -> {
             Set<String> seen = new HashSet<>();
             for (ValidatedField element : list.elements()) {
@@ -53,7 +46,7 @@ public final class ListValidation {
     }
 
     /// As [#unique], but errors name the element, and only one may leave the field empty.
-    public static Consumer<ValidatedField> uniqueBy(String field) {
+    static Consumer<ValidatedField> uniqueBy(String field) {
         return list -> {
             Set<String> seen = new HashSet<>();
             for (ValidatedField element : list.elements()) {
@@ -64,7 +57,7 @@ public final class ListValidation {
         };
     }
 
-    public static Consumer<ValidatedField> atMost(int most) {
+    static Consumer<ValidatedField> atMost(int most) {
         return list -> {
             int size = list.value().size();
             if (size > most) {
@@ -76,7 +69,7 @@ public final class ListValidation {
     /// A list with `*`, which stands for everything, has no other element.
     ///
     /// @param what the elements are, for the error
-    public static Consumer<ValidatedField> alone(String what) {
+    static Consumer<ValidatedField> alone(String what) {
         return list -> {
             List<ValidatedField> elements = list.elements();
             if (elements.size() > 1
@@ -87,7 +80,7 @@ public final class ListValidation {
     }
 
     /// Exactly one of these fields of a structure is there.
-    public static Consumer<ValidatedField> oneOf(List<String> fields, String why) {
+    static Consumer<ValidatedField> oneOf(List<String> fields, String why) {
         return structure -> {
             long present = fields.stream().filter(each -> isSet(structure.at(each))).count();
             if (present == 0) {
@@ -101,7 +94,7 @@ public final class ListValidation {
     }
 
     /// At least one of these fields of a structure is there.
-    public static Consumer<ValidatedField> anyOf(List<String> fields, String why) {
+    static Consumer<ValidatedField> anyOf(List<String> fields, String why) {
         return structure -> {
             if (fields.stream().noneMatch(each -> isSet(structure.at(each)))) {
                 structure.required(why);

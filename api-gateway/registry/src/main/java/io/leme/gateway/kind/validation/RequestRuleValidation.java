@@ -5,9 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Validates what chooses requests: the resources of webhooks and admission policies, and the
-/// verbs, namespaces and URL paths of flow schemas. A `*` stands for all.
-public final class RequestRuleValidation {
+/// Validates rules that match requests: the resources of webhooks and admission policies, and the
+/// verbs, namespaces and URL paths of flow schemas. A `*` matches all.
+final class RequestRuleValidation {
     private static final String ANY = "*";
     private static final List<String> VERBS =
             List.of(
@@ -25,7 +25,7 @@ public final class RequestRuleValidation {
 
     /// `RESOURCE`, `RESOURCE/SUBRESOURCE`, and patterns with `*` for either part. A resource is not
     /// named again after a pattern that includes it.
-    public static void resources(ValidatedField resources) {
+    static void resources(ValidatedField resources) {
         Set<String> withAllSubresources = new HashSet<>();
         Set<String> ofAllResources = new HashSet<>();
         boolean lastHasNoSubresource = false;
@@ -69,14 +69,14 @@ public final class RequestRuleValidation {
         return "if '" + pattern + "' is present, must not specify " + text;
     }
 
-    public static void verbs(ValidatedField verbs) {
+    static void verbs(ValidatedField verbs) {
         List<String> texts = verbs.texts();
         if (!texts.contains(ANY) && !VERBS.containsAll(texts)) {
             verbs.notSupported(VERBS);
         }
     }
 
-    public static void namespaces(ValidatedField namespaces) {
+    static void namespaces(ValidatedField namespaces) {
         for (ValidatedField each : namespaces.elements()) {
             if (!each.text().equals(ANY)) {
                 NameRules.dnsLabel(each.text())
@@ -88,7 +88,7 @@ public final class RequestRuleValidation {
         }
     }
 
-    public static void paths(ValidatedField paths) {
+    static void paths(ValidatedField paths) {
         for (ValidatedField each : paths.elements()) {
             String path = each.text();
             int wildcard = path.indexOf('*');

@@ -101,7 +101,7 @@ public final class ResourceNameValidation {
                 || name.startsWith("requests.hugepages-");
     }
 
-    public static boolean isOfContainers(String name) {
+    static boolean isOfContainers(String name) {
         return OF_CONTAINERS.contains(name) || name.startsWith("hugepages-");
     }
 

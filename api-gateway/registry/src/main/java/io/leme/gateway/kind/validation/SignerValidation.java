@@ -44,7 +44,7 @@ public final class SignerValidation {
     }
 
     /// The annotations that a pod passes to its signer: each key has a domain.
-    public static void annotations(ValidatedField annotations) {
+    static void annotations(ValidatedField annotations) {
         long bytes = 0;
         for (ValidatedField entry : annotations.entries()) {
             bytes += (entry.name() + entry.text()).getBytes(StandardCharsets.UTF_8).length;
@@ -60,6 +60,24 @@ public final class SignerValidation {
         }
         if (bytes > MAX_ANNOTATION_BYTES) {
             annotations.errors().add(FieldError.tooLong(annotations.path(), MAX_ANNOTATION_BYTES));
+        }
+    }
+
+    /// The name of a bundle in a projected volume, which does not name the signer separately.
+    static void bundleReference(ValidatedField name) {
+        String signer = name.text().substring(0, Math.max(0, name.text().lastIndexOf(':')));
+        for (String problem : bundleName(signer.replace(':', '/'), name.text())) {
+            name.invalid("not a valid clustertrustbundlename: " + problem);
+        }
+    }
+
+    /// The `maxExpirationSeconds` of a pod certificate in a projected volume.
+    static void projectedLifetime(ValidatedField seconds) {
+        long most = maxLifetimeSeconds(seconds.sibling("signerName").text());
+        if (seconds.number() < MIN_LIFETIME_SECONDS) {
+            seconds.invalid("if provided, maxExpirationSeconds must be >= " + MIN_LIFETIME_SECONDS);
+        } else if (seconds.number() > most) {
+            seconds.invalid("if provided, maxExpirationSeconds must be <= " + most);
         }
     }
 }

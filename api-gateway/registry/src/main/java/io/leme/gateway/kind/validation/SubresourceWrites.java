@@ -10,7 +10,7 @@ import io.leme.machinery.meta.status.FieldErrors;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Keeps a write through a subresource to the fields of that subresource.
+/// Restricts a write through a subresource to the fields of that subresource.
 public final class SubresourceWrites {
     private SubresourceWrites() {}
 

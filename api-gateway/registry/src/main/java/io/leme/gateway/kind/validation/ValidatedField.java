@@ -1,6 +1,7 @@
 package io.leme.gateway.kind.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.format.Quantity;
@@ -86,9 +87,22 @@ public final class ValidatedField {
         return new ValidatedField(this, field, false, value.path(field), errors);
     }
 
+    ValidatedField at(RuleFieldPath.Step next, JsonNode found) {
+        return new ValidatedField(this, next.name(), next.bracketed(), found, errors);
+    }
+
     /// Another field of the structure that contains this one.
     public ValidatedField sibling(String field) {
         return Objects.requireNonNull(outer).at(field);
+    }
+
+    /// The nearest structure around this one that has a field, or else the outermost one.
+    ValidatedField enclosingWith(String field) {
+        ValidatedField place = Objects.requireNonNull(outer);
+        while (place.outer != null && !place.value.hasNonNull(field)) {
+            place = place.outer;
+        }
+        return place;
     }
 
     /// The same path with another value.
@@ -127,7 +141,11 @@ public final class ValidatedField {
     }
 
     public boolean isPresent() {
-        return !value.isMissingNode() && !value.isNull();
+        return isPresent(value);
+    }
+
+    static boolean isPresent(JsonNode value) {
+        return !(value instanceof MissingNode || value instanceof NullNode);
     }
 
     /// Whether the value is neither absent nor an empty string, list or map.
@@ -184,6 +202,13 @@ public final class ValidatedField {
             errors.add(FieldError.tooLong(path(), most));
         }
         return fits;
+    }
+
+    /// Reports a value that differs from the one in the stored structure.
+    public void requireSameAsIn(JsonNode stored) {
+        if (!value.equals(stored.path(step))) {
+            invalid("field is immutable");
+        }
     }
 
     public void forbidden(String why) {

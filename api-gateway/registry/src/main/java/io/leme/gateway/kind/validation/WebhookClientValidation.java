@@ -7,26 +7,14 @@ import java.net.URISyntaxException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Validates where a webhook is called: a URL, or a service.
-public final class WebhookClientValidation {
+/// Validates the URL of a webhook, and the path at its service.
+final class WebhookClientValidation {
     private static final Pattern PATH = Pattern.compile("\\w+://[^/?#]*([^?#\\p{Cntrl}]*)");
     private static final String FORM = "; desired format: https://host[/path]";
 
     private WebhookClientValidation() {}
 
-    public static void check(ValidatedField client) {
-        ValidatedField url = client.at("url");
-        ValidatedField service = client.at("service");
-        if (url.isPresent() == service.isPresent()) {
-            client.required("exactly one of url or service is required");
-        } else if (url.isPresent()) {
-            url(url);
-        } else {
-            service(service);
-        }
-    }
-
-    private static void url(ValidatedField field) {
+    static void url(ValidatedField field) {
         URI url;
         try {
             url = new URI(withEscapedPath(field.text()));
@@ -65,20 +53,7 @@ public final class WebhookClientValidation {
                 : url;
     }
 
-    private static void service(ValidatedField service) {
-        service.at("name").requireNonEmpty();
-        service.at("namespace").requireNonEmpty();
-        ValidatedField port = service.at("port");
-        if (port.isPresent() && (port.number() < 1 || port.number() > 65_535)) {
-            port.invalid("port is not valid: must be between 1 and 65535, inclusive");
-        }
-        ValidatedField path = service.at("path");
-        if (path.isNonEmpty() && !path.text().equals("/")) {
-            path(path);
-        }
-    }
-
-    private static void path(ValidatedField path) {
+    static void path(ValidatedField path) {
         String text = path.text();
         if (!text.startsWith("/")) {
             path.invalid("must start with a '/'");

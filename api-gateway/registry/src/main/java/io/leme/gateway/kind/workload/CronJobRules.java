@@ -5,15 +5,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.codec.cron.CronExpression;
-import io.leme.machinery.meta.ObjectMeta;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 
 /// Cron jobs: the schedule, and the template of the jobs.
 public final class CronJobRules implements KindRules {
-    /// The names of its jobs have eleven more characters.
-    private static final int MAX_NAME = 52;
 
     @Override
     public void defaults(ObjectNode cronJob) {
@@ -31,16 +28,6 @@ public final class CronJobRules implements KindRules {
         }
         if (job.at("manualSelector").isTrue()) {
             job.at("manualSelector").notSupported(List.of("nil", "false"));
-        }
-    }
-
-    @Override
-    public void validateCreate(ValidatedField cronJob) {
-        String name = ObjectMeta.of(cronJob.tree()).name();
-        if (name.length() > MAX_NAME) {
-            cronJob.at("metadata")
-                    .at("name")
-                    .invalid(name, "must be no more than " + MAX_NAME + " characters");
         }
     }
 

@@ -4,12 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.CompletionMode;
-import io.leme.machinery.view.ConditionStatus;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -18,10 +15,6 @@ import java.util.stream.Stream;
 /// Validates the policies of jobs that decide from the end of their pods: `podFailurePolicy` and
 /// `successPolicy`.
 final class JobPolicyValidation {
-    private static final List<String> ACTIONS = List.of("Count", "FailIndex", "FailJob", "Ignore");
-    private static final List<String> OPERATORS = List.of("In", "NotIn");
-    private static final List<String> STATUSES =
-            ApiEnum.texts(ConditionStatus.FALSE, ConditionStatus.TRUE, ConditionStatus.UNKNOWN);
     private static final int MAX_TRACKED_INDEXES = 100_000;
 
     private JobPolicyValidation() {}
@@ -30,7 +23,7 @@ final class JobPolicyValidation {
         List<ValidatedField> failureRules = spec.at("podFailurePolicy").at("rules").elements();
         Set<String> containers =
                 failureRules.isEmpty() ? Set.of() : containerNames(spec.at("template").at("spec"));
-        failureRules.forEach(rule -> failureRule(rule, spec, containers));
+        failureRules.forEach(rule -> failureRule(rule, containers));
         if (spec.at("backoffLimitPerIndex").isPresent()
                 && spec.at("completions").number() > MAX_TRACKED_INDEXES
                 && !spec.at("maxFailedIndexes").isPresent()) {
@@ -61,65 +54,13 @@ final class JobPolicyValidation {
                 .collect(Collectors.toSet());
     }
 
-    private static void failureRule(
-            ValidatedField rule, ValidatedField spec, Set<String> containers) {
-        ValidatedField action = rule.at("action");
-        choice(action, ACTIONS);
-        if (action.text().equals("FailIndex") && !spec.at("backoffLimitPerIndex").isPresent()) {
-            action.invalid("requires the backoffLimitPerIndex to be set");
-        }
-        ValidatedField codes = rule.at("onExitCodes");
-        ValidatedField conditions = rule.at("onPodConditions");
-        if (codes.isPresent()) {
-            exitCodes(codes, containers);
-        }
-        for (ValidatedField condition : conditions.elements()) {
-            condition.at("type").validate(NameRules::qualifiedName);
-            choice(condition.at("status"), STATUSES);
-        }
-        boolean onConditions = !conditions.elements().isEmpty();
-        if (codes.isPresent() == onConditions) {
-            rule.invalidWithoutValue(
-                    onConditions
-                            ? "specifying both OnExitCodes and OnPodConditions is not supported"
-                            : "specifying one of OnExitCodes and OnPodConditions is required");
-        }
-    }
-
-    private static void choice(ValidatedField field, List<String> values) {
-        if (!field.isNonEmpty()) {
-            field.required("valid values: [\"" + String.join("\" \"", values) + "\"]");
-        } else if (!values.contains(field.text())) {
-            field.notSupported(values);
-        }
-    }
-
-    private static void exitCodes(ValidatedField codes, Set<String> containers) {
-        choice(codes.at("operator"), OPERATORS);
-        ValidatedField name = codes.at("containerName");
+    private static void failureRule(ValidatedField rule, Set<String> containers) {
+        RuleTable.check("failure-rule-action", rule);
+        ValidatedField name = rule.at("onExitCodes").at("containerName");
         if (name.isPresent() && !containers.contains(name.text())) {
             name.invalid("must be one of the container or initContainer names in the pod template");
         }
-        ValidatedField values = codes.at("values");
-        if (values.elements().isEmpty()) {
-            values.invalid("at least one value is required");
-        }
-        Set<Long> seen = new HashSet<>();
-        boolean ordered = true;
-        long last = Long.MIN_VALUE;
-        for (ValidatedField value : values.elements()) {
-            if (value.number() == 0 && codes.at("operator").text().equals("In")) {
-                value.invalid("must not be 0 for the In operator");
-            }
-            if (!seen.add(value.number())) {
-                value.duplicate();
-            }
-            ordered &= value.number() >= last;
-            last = value.number();
-        }
-        if (!ordered) {
-            values.invalid("must be ordered");
-        }
+        RuleTable.check("failure-rule-match", rule);
     }
 
     private static void successRule(ValidatedField rule, long completions) {

@@ -5,16 +5,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.LabelSelectorValidation;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.pod.PodSpecValidation;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.CompletionMode;
-import io.leme.machinery.view.RestartPolicy;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Jobs: by default they select their pods by a label with their own uid.
 public final class JobRules implements KindRules {
@@ -133,22 +131,7 @@ public final class JobRules implements KindRules {
 
     /// Validation that also applies to the job template of a cron job.
     static void content(ValidatedField spec) {
-        ValidatedField template = spec.at("template");
-        PodSpecValidation.template(template, Set.of());
-        ValidatedField restarts = template.at("spec").at("restartPolicy");
-        if (restarts.is(RestartPolicy.ALWAYS)) {
-            restarts.required("valid values: \"OnFailure\", \"Never\"");
-        }
-        boolean indexed = spec.at("completionMode").is(CompletionMode.INDEXED);
-        if (indexed && !spec.at("completions").isPresent()) {
-            spec.at("completions").required("when completion mode is Indexed");
-        }
-        if (!indexed && spec.at("backoffLimitPerIndex").isPresent()) {
-            spec.at("backoffLimitPerIndex").invalid("requires indexed completion mode");
-        }
-        if (spec.at("podFailurePolicy").isPresent() && restarts.is(RestartPolicy.ON_FAILURE)) {
-            restarts.invalid("only \"Never\" is supported when podFailurePolicy is specified");
-        }
+        RuleTable.check("job-spec", spec);
         JobPolicyValidation.check(spec);
     }
 

@@ -2,6 +2,7 @@ package io.leme.gateway.kind.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.status.FieldError;
@@ -13,8 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Validates the status of a job: its conditions, times and counters have to tell the same story,
-/// and a job that has finished stays so.
+/// Validates the status of a job: its conditions, times and counters must be consistent, and a
+/// finished job stays finished.
 final class JobStatusValidation {
     private static final String COMPLETE = "Complete";
     private static final String FAILED = "Failed";
@@ -51,7 +52,7 @@ final class JobStatusValidation {
             combinations(status.at("conditions"), types);
             completionTime(status, types.contains(COMPLETE));
             if (types.contains(COMPLETE) || types.contains(FAILED)) {
-                finished(status, job.path("spec"));
+                RuleTable.check("finished-job", ValidatedField.root(job, errors));
             }
             indexes(status, job.path("spec"));
             uncounted(status.at("uncountedTerminatedPods"));
@@ -87,22 +88,6 @@ final class JobStatusValidation {
         Instant start = KubernetesTime.parse(status.at("startTime").text()).orElse(Instant.MIN);
         if (KubernetesTime.parse(time.text()).filter(start::isAfter).isPresent()) {
             time.invalid("must be equal to or after `startTime`");
-        }
-    }
-
-    private static void finished(ValidatedField status, JsonNode spec) {
-        for (String count : List.of("active", "terminating")) {
-            if (status.at(count).number() > 0) {
-                status.at(count).invalid(count + ">0 is invalid for finished job");
-            }
-        }
-        boolean neverRuns =
-                spec.path("suspend").asBoolean() && spec.path("completions").asInt(1) == 0;
-        if (!status.at("startTime").isPresent() && !neverRuns) {
-            status.at("startTime").required("startTime is required for finished job");
-        }
-        if (status.at("uncountedTerminatedPods").isNonEmpty()) {
-            status.at("uncountedTerminatedPods").invalid("must be empty for finished job");
         }
     }
 

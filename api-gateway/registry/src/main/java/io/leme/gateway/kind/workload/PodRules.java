@@ -5,17 +5,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.pod.QosClass;
 import io.leme.gateway.kind.action.PodActions;
 import io.leme.gateway.kind.rules.KindRules;
+import io.leme.gateway.kind.validation.PodAnnotationValidation;
+import io.leme.gateway.kind.validation.RuleTable;
+import io.leme.gateway.kind.validation.SecurityProfileAnnotations;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.pod.PodAnnotationValidation;
-import io.leme.gateway.kind.validation.pod.PodSpecValidation;
-import io.leme.gateway.kind.validation.pod.SecurityProfileAnnotations;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.ConditionStatus;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// Pods: their defaults, QoS class and validation. Missing resource requests are set to the limits.
 /// Few fields of an existing pod may change.
@@ -151,21 +150,10 @@ public final class PodRules implements KindRules {
     }
 
     @Override
-    public void validate(ValidatedField pod) {
-        ValidatedField spec = pod.at("spec");
-        PodSpecValidation.check(spec, Set.of());
-        PodSpecValidation.checkPod(spec);
-    }
-
-    @Override
     public void validateCreate(ValidatedField pod) {
         ValidatedField spec = pod.at("spec");
         PodAnnotationValidation.check(pod.at("metadata").at("annotations"), spec);
-        PodSpecValidation.checkNew(spec);
-        if (spec.at("nodeName").isNonEmpty() && spec.at("schedulingGates").isNonEmpty()) {
-            spec.at("nodeName")
-                    .forbidden("cannot be set until all schedulingGates have been cleared");
-        }
+        RuleTable.check("new-pod-spec", spec);
     }
 
     @Override

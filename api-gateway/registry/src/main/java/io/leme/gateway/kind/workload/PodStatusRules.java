@@ -3,10 +3,10 @@ package io.leme.gateway.kind.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.pod.PodAdmission;
+import io.leme.gateway.kind.validation.ContainerStatusValidation;
 import io.leme.gateway.kind.validation.IpAddressValidation;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.pod.ContainerStatusValidation;
 import io.leme.machinery.meta.format.NameRules;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -64,8 +64,8 @@ final class PodStatusRules {
 
     static void check(ValidatedField status, ObjectNode current) {
         JsonNode before = current.path("status");
-        if (before.has(QOS_CLASS) && isChanged(status.at(QOS_CLASS), before)) {
-            status.at(QOS_CLASS).invalid("field is immutable");
+        if (before.has(QOS_CLASS)) {
+            status.at(QOS_CLASS).requireSameAsIn(before);
         }
         ValidatedField nominated = status.at("nominatedNodeName");
         if (nominated.isNonEmpty() && isChanged(nominated, before)) {

@@ -3,8 +3,8 @@ package io.leme.gateway.kind.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
+import io.leme.gateway.kind.validation.PodSpecValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.pod.PodSpecValidation;
 import java.util.Map;
 import java.util.Set;
 

@@ -74,10 +74,7 @@ public final class StatefulSetRules extends WorkloadRules {
     public void validateUpdate(ValidatedField set, ObjectNode current) {
         super.validateUpdate(set, current);
         for (String name : IMMUTABLE) {
-            ValidatedField field = set.at("spec").at(name);
-            if (!field.value().equals(current.path("spec").path(name))) {
-                field.invalid("field is immutable");
-            }
+            set.at("spec").at(name).requireSameAsIn(current.path("spec"));
         }
     }
 

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.LabelSelectorValidation;
+import io.leme.gateway.kind.validation.PodSpecValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.kind.validation.pod.PodSpecValidation;
 import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.RestartPolicy;
 import io.leme.machinery.view.UpdateStrategy;
@@ -104,10 +104,7 @@ public class WorkloadRules implements KindRules {
 
     @Override
     public void validateUpdate(ValidatedField workload, ObjectNode current) {
-        ValidatedField selector = workload.at("spec").at("selector");
-        if (!selector.value().equals(current.at("/spec/selector"))) {
-            selector.invalid("field is immutable");
-        }
+        workload.at("spec").at("selector").requireSameAsIn(current.path("spec"));
     }
 
     @Override

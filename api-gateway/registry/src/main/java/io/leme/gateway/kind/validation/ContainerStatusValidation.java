@@ -1,23 +1,16 @@
-package io.leme.gateway.kind.validation.pod;
+package io.leme.gateway.kind.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.pod.PodAdmission;
-import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.view.RestartPolicy;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Validates what the status of a pod says about its containers.
+/// Validates the container statuses of a pod.
 public final class ContainerStatusValidation {
     private static final String RULES = "restartPolicyRules";
-    private static final List<String> HEALTH = List.of("Healthy", "Unhealthy", "Unknown");
-
-    /// A runtime may report any uid of Linux, also one that a pod could not ask for.
-    private static final long MAX_UID = 0xFFFF_FFFFL;
 
     private ContainerStatusValidation() {}
 
@@ -100,14 +93,9 @@ public final class ContainerStatusValidation {
         }
         if (spec.at("/os/name").asText("").equals("windows")) {
             linux.forbidden("cannot be set for a windows pod");
-            return;
+        } else {
+            RuleTable.check("container-user", linux);
         }
-        ValidatedField uid = linux.at("uid");
-        if (uid.number() < 0 || uid.number() > MAX_UID) {
-            uid.invalid("must be between 0 and " + MAX_UID + ", inclusive");
-        }
-        SecurityContextValidation.identity(linux.at("gid"));
-        linux.at("supplementalGroups").elements().forEach(SecurityContextValidation::identity);
     }
 
     /// The health of the devices of one request or claim of a container.
@@ -127,13 +115,7 @@ public final class ContainerStatusValidation {
                             + " 'claim:<claimName>/<request>' or 'claim:<claimName>' if "
                             + "request is empty");
         }
-        Set<String> seen = new HashSet<>();
-        for (ValidatedField device : status.at("resources").elements()) {
-            device.at("health").oneOf(HEALTH);
-            if (!seen.add(device.at("resourceID").text())) {
-                device.at("resourceID").duplicate();
-            }
-        }
+        RuleTable.check("device-health", status);
     }
 
     private static String claimName(JsonNode claim) {

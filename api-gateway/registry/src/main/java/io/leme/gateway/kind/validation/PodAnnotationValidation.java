@@ -1,10 +1,8 @@
-package io.leme.gateway.kind.validation.pod;
+package io.leme.gateway.kind.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.leme.gateway.admission.pod.PodAdmission;
-import io.leme.gateway.kind.validation.AnnotationJson;
-import io.leme.gateway.kind.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -96,6 +94,10 @@ public final class PodAnnotationValidation {
 
     private static void tolerations(ValidatedField annotations) {
         JsonNode list = AnnotationJson.list(annotations, TOLERATIONS, "tolerations");
-        annotations.at(TOLERATIONS).with(list).elements().forEach(SchedulingValidation::toleration);
+        annotations
+                .at(TOLERATIONS)
+                .with(list)
+                .elements()
+                .forEach(each -> RuleTable.check("toleration", each));
     }
 }

@@ -1,11 +1,10 @@
-package io.leme.gateway.kind.validation.pod;
+package io.leme.gateway.kind.validation;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.admission.pod.PodUsage;
 import io.leme.gateway.admission.pod.ResourceAmounts;
-import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 import java.util.Set;
@@ -21,15 +20,6 @@ final class PodResourceValidation {
         Set<String> claims = new TreeSet<>();
         for (ValidatedField claim : spec.at("resourceClaims").elements()) {
             claims.add(claim.at("name").text());
-            boolean named = claim.at("resourceClaimName").isPresent();
-            if (named == claim.at("resourceClaimTemplateName").isPresent()) {
-                claim.invalid(
-                        named
-                                ? "at most one of `resourceClaimName` or"
-                                        + " `resourceClaimTemplateName` may be specified"
-                                : "must specify one of: `resourceClaimName`,"
-                                        + " `resourceClaimTemplateName`");
-            }
         }
         for (String list : List.of("containers", "initContainers")) {
             for (ValidatedField container : spec.at(list).elements()) {

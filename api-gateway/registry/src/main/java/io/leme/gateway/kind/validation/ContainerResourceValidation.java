@@ -1,7 +1,5 @@
-package io.leme.gateway.kind.validation.pod;
+package io.leme.gateway.kind.validation;
 
-import io.leme.gateway.kind.validation.ResourceNameValidation;
-import io.leme.gateway.kind.validation.ValidatedField;
 import java.math.BigDecimal;
 
 /// Validates resource requests and limits of containers.

@@ -1,9 +1,8 @@
-package io.leme.gateway.kind.validation.pod;
+package io.leme.gateway.kind.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,7 +56,7 @@ public final class SecurityProfileAnnotations {
 
     private static boolean isValidAppArmor(ObjectNode profile) {
         List<FieldError> errors = new ArrayList<>();
-        SecurityContextValidation.appArmor(ValidatedField.root(profile, errors));
+        RuleTable.check("apparmor-profile", ValidatedField.root(profile, errors));
         return errors.isEmpty()
                 && !profile.isEmpty()
                 && !profile.path(LOCAL_FIELD).asText("-").isEmpty();
@@ -88,7 +87,7 @@ public final class SecurityProfileAnnotations {
             if (profile.isEmpty()) {
                 field.invalid("must be a valid seccomp profile");
             }
-            VolumeValidation.descending(field.with(profile.path(LOCAL_FIELD)), field.path());
+            RuleTable.check("relative-path", field.with(profile.path(LOCAL_FIELD)));
         }
     }
 

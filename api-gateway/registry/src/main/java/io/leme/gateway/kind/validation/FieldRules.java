@@ -1,9 +1,8 @@
-package io.leme.gateway.kind;
+package io.leme.gateway.kind.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.codec.schema.FieldSchema;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
@@ -13,81 +12,71 @@ import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.FieldErrors;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /// Validates the structures of an object by their types. The rules come from the table `rules.txt`
 /// beside this class; its head describes the format.
-final class FieldRules {
+public final class FieldRules {
     private static final String TABLE = "rules.txt";
-    private static final FieldRule ALWAYS = new FieldRule.Always();
     private static final ObjectNode NOTHING = JsonNodeFactory.instance.objectNode();
 
-    private final Map<String, List<FieldRuleLine>> rules;
+    private final RuleTable rules;
 
     private final SettledParts valid = new SettledParts();
 
     /// Parsed at its first use, and once for all gateways of a JVM.
     private static final class StandardTable {
-        static final Map<String, List<FieldRuleLine>> RULES = parse(Features.STANDARD);
+        static final RuleTable RULES = parse(Features.STANDARD);
     }
 
-    private FieldRules(Map<String, List<FieldRuleLine>> rules) {
+    private FieldRules(RuleTable rules) {
         this.rules = rules;
     }
 
-    static FieldRules load(Features features) {
+    public static FieldRules load(Features features) {
         return new FieldRules(
                 features.equals(Features.STANDARD) ? StandardTable.RULES : parse(features));
     }
 
-    private static Map<String, List<FieldRuleLine>> parse(Features features) {
-        String table = features.select(BundledText.read(FieldRules.class, TABLE));
-        Map<String, List<FieldRuleLine>> all = new HashMap<>();
-        String message = "";
-        for (String line : table.lines().filter(each -> !each.startsWith("#")).toList()) {
-            if (!line.startsWith(" ")) {
-                message = line.strip();
-                continue;
-            }
-            all.computeIfAbsent(message, _ -> new ArrayList<>()).add(FieldRuleLine.parse(line));
-        }
-        return all;
+    private static RuleTable parse(Features features) {
+        return new RuleTable(features.select(BundledText.read(FieldRules.class, TABLE)));
     }
 
     /// Validates an object except its status.
-    List<FieldError> check(ObjectNode object, ObjectSchema schema) {
+    public List<FieldError> check(ObjectNode object, ObjectSchema schema) {
         return FieldErrors.collect(
                 errors -> structure(ValidatedField.root(object, errors), schema));
     }
 
     /// Validates the status of an object, if the table has rules for it.
-    List<FieldError> checkStatus(ObjectNode object, ObjectSchema schema) {
+    public List<FieldError> checkStatus(ObjectNode object, ObjectSchema schema) {
         return FieldErrors.collect(errors -> {
             FieldSchema field = schema.field("status");
             if (field != null
                     && field.type() instanceof FieldType.Structure(ObjectSchema status)
-                    && rules.containsKey(status.name())) {
+                    && rules.names().contains(status.name())) {
                 structure(ValidatedField.root(object, errors).at("status"), status);
             }
         });
     }
 
     /// Validates what may not change in an existing object.
-    List<FieldError> checkChange(ObjectNode object, ObjectNode current, ObjectSchema schema) {
+    public List<FieldError> checkChange(
+            ObjectNode object, ObjectNode current, ObjectSchema schema) {
         List<FieldError> errors = new ArrayList<>();
         change(ValidatedField.root(object, errors), current, schema);
         return errors;
     }
 
     private void change(ValidatedField place, JsonNode current, ObjectSchema schema) {
-        for (FieldRuleLine line : rules.getOrDefault(schema.name(), List.of())) {
+        for (FieldRuleLine line : rules.block(schema.name())) {
             for (FieldRule rule : line.rules()) {
-                if (rule instanceof FieldRule.Immutable immutable
-                        && line.condition().holds(current)) {
-                    immutable.checkChange(line.in(place), line.in(place.with(current)).value());
+                if (rule.name().equals("immutable")) {
+                    RuleFieldPath path = line.paths()[0];
+                    rule.checkChange(path.in(place), path.in(place.with(current)).value());
                 }
             }
         }
@@ -99,23 +88,16 @@ final class FieldRules {
         }
     }
 
-    /// Only the first broken rule of a line is reported.
     private void structure(ValidatedField place, ObjectSchema schema) {
-        for (FieldRuleLine line : rules.getOrDefault(schema.name(), List.of())) {
-            if (!line.condition().holds(place.value())) {
-                continue;
-            }
-            ValidatedField field = line.in(place);
-            int before = field.errors().size();
-            List<FieldRule> ofLine = line.rules();
-            for (int i = 0; i < ofLine.size() && field.errors().size() == before; i++) {
-                ofLine.get(i).check(field);
-            }
-            if (!field.isPresent() && ofLine.contains(ALWAYS)) {
-                String name = line.path().getFirst();
-                descend(
-                        field.with(NOTHING),
-                        Objects.requireNonNull(schema.field(name), name).type());
+        for (FieldRuleLine line : rules.block(schema.name())) {
+            RuleFieldPath.Step step = line.paths()[0].first();
+            if (line.check(place, Set.of()) && line.always() && step != null) {
+                String name = step.name();
+                if (!place.value().hasNonNull(name)) {
+                    descend(
+                            place.at(name).with(NOTHING),
+                            Objects.requireNonNull(schema.field(name), name).type());
+                }
             }
         }
         for (Map.Entry<String, JsonNode> entry : place.value().properties()) {
