@@ -23,7 +23,7 @@ public record AdmissionAudit(AuditAnnotations annotations) {
         return annotations.isEnabled();
     }
 
-    /// Adds an annotation. As in kube-apiserver, one whose key is no qualified name is dropped.
+    /// Adds an annotation. As in kube-apiserver, one whose key is not a qualified name is dropped.
     public void add(String prefix, String name, String value) {
         if (!isEnabled()) {
             return;
@@ -33,7 +33,7 @@ public record AdmissionAudit(AuditAnnotations annotations) {
             annotations.add(key, value);
         } else {
             LOG.warn(
-                    "Dropped an audit annotation, because its key is no qualified name: {}",
+                    "Dropped an audit annotation, because its key is not a qualified name: {}",
                     GoText.quoted(key));
         }
     }

@@ -5,9 +5,9 @@ import io.leme.machinery.meta.User;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/// Holds up all writes and connections after a start, until every cache that decides about them is
-/// filled. A policy that has not been read yet would otherwise count as none. The gateway's own
-/// writes pass, because some of them precede the caches, and no rule of a user is about them.
+/// Blocks writes and connections after a start until all caches of admission are filled. A policy
+/// that has not been read yet would otherwise be ignored. The gateway's own writes pass, because
+/// some of them precede the caches, and no user-defined rule applies to them.
 ///
 /// Threads: any.
 public final class AdmissionGate implements AdmissionPlugin {

@@ -4,8 +4,8 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.WriteGuard;
 import java.util.List;
 
-/// Keeps a plugin away from the requests of the gateway itself, so that it can't refuse what the
-/// gateway needs in order to work.
+/// Skips a plugin for the gateway's own requests, so that it can't reject writes that the gateway
+/// needs.
 ///
 /// @param plugin sees all other requests
 public record ClientRequests(AdmissionPlugin plugin) implements AdmissionPlugin {

@@ -14,14 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Refuses webhook configurations and policies whose expressions don't compile. kube-apiserver does
 /// so when it validates them.
-public final class PolicyExpressionCheck implements AdmissionPlugin {
+public record PolicyExpressionCheck(AdmissionExpressions language) implements AdmissionPlugin {
     private static final String GROUP = "admissionregistration.k8s.io";
-
-    private final AdmissionExpressions language;
-
-    public PolicyExpressionCheck(AdmissionExpressions language) {
-        this.language = language;
-    }
 
     /// Compiles the expressions of one object.
     ///

@@ -4,7 +4,7 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 
-/// Tells plugins what else the user of a request may do, besides that request.
+/// Lets plugins check other permissions of the requesting user.
 @FunctionalInterface
 public interface RequesterPermissions {
     /// @param verb such as `delete`, or one that only policies use, such as `approve`

@@ -4,8 +4,7 @@
 /// Invariants. All mutating plugins run before any validating one, in the order of the chain. A
 /// plugin rejects a request with an `ApiException`, usually Forbidden.
 ///
-/// Called by `registry.generic` inside of its update loops, so that a plugin may run more than once
-/// for one request.
+/// A plugin may run more than once for one request, because an update is retried after a conflict.
 @NullMarked
 package io.leme.gateway.admission;
 

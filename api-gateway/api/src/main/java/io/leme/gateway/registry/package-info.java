@@ -6,8 +6,6 @@
 ///
 /// Invariants. There is no handler per kind. The registry accesses stores only through `storage`.
 /// Trees that come from a store are copied before they are changed.
-///
-/// Called by `http`, by the controllers and by `authz.rbac`.
 @NullMarked
 package io.leme.gateway.registry;
 

@@ -8,7 +8,7 @@ import io.leme.fixtures.Programs;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.optional.AlwaysPullImages;
+import io.leme.gateway.admission.plugin.AlwaysPullImages;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;

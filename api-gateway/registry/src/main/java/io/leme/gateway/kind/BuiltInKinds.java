@@ -11,10 +11,10 @@ import io.leme.gateway.kind.core.NamespaceStrategy;
 import io.leme.gateway.kind.core.SecretStrategy;
 import io.leme.gateway.kind.core.ServiceAccountStrategy;
 import io.leme.gateway.kind.network.ServiceAllocator;
-import io.leme.gateway.kind.network.ServiceAllocators;
 import io.leme.gateway.kind.network.ServiceDefaultsOnRead;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.kind.network.ServiceRules;
+import io.leme.gateway.kind.network.allocation.Allocators;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.stored.StorageVersions;
 import io.leme.gateway.kind.workload.AutoscalingV1Conversion;
@@ -103,12 +103,14 @@ public final class BuiltInKinds {
         BuiltInKinds kinds = new BuiltInKinds(guarded, stores, accountActions);
         kinds.resources.add(new StoredResource(namespaces, namespaceStore, guarded));
         kinds.addStrategies();
-        ServiceAllocator allocator =
-                ServiceAllocators.open(
-                        services,
+        Allocators allocators =
+                Allocators.open(
+                        services.ranges(),
+                        services.nodePorts(),
                         stores,
                         kind -> Optional.ofNullable(kinds.opened.get(kind)),
-                        guarded);
+                        guarded.clock());
+        var allocator = new ServiceAllocator(services, allocators, guarded.random());
         kinds.addTableKinds(allocator);
         kinds.resources.sort(
                 Comparator.comparingInt((Resource each) ->

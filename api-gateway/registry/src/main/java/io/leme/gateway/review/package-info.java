@@ -4,8 +4,6 @@
 /// Invariants: reviews use the same authorizer as the handler chain, so their result always matches
 /// the treatment of real requests. Reviews about the caller itself need no permission; reviews
 /// about others are authorized like any other request.
-///
-/// Created by `server`, which adds them to the catalog beside the stored resources.
 @NullMarked
 package io.leme.gateway.review;
 

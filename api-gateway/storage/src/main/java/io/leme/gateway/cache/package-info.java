@@ -1,14 +1,14 @@
 /// A watch cache in front of the store: each type is listed once, then kept up to date by a single
 /// watch of the store.
 ///
-/// Words. The **history** is the bounded list of a type's latest changes, from which watches with
+/// Terms. The **history** is the bounded list of a type's latest changes, from which watches with
 /// an older start revision are served. The **revision** of the cache is the store revision up to
 /// which it has every change.
 ///
 /// Invariants: a list without resourceVersion is linearizable. It reads the store's current
 /// revision through a quorum and waits until the cache has reached it; a progress request makes the
 /// cache advance even if only other types were written. Requests that the cache can't serve (old
-/// revisions, pages of a state that it has let go of) go to the store below. When its watch of the
+/// revisions, pages of a state that it has released) go to the store below. When its watch of the
 /// store ends, it lists the type again; open watches go on, unless what they have missed is
 /// compacted.
 ///
@@ -21,8 +21,6 @@
 ///
 /// Threads: one thread per type changes the state. Readers take an immutable snapshot under the
 /// same lock, and filter it without.
-///
-/// Used through [io.leme.gateway.storage.ObjectStore]; created by `server`.
 @NullMarked
 package io.leme.gateway.cache;
 

@@ -92,7 +92,7 @@ public final class ConfiguredEncryption implements Encryption {
             metrics.recordReload(false);
             if (!lastError.equals(wrong.getMessage())) {
                 lastError = String.valueOf(wrong.getMessage());
-                LOG.warn("Keeping the previous configuration of encryption: {}", lastError);
+                LOG.warn("Keeping the previous encryption configuration: {}", lastError);
             }
         }
     }
@@ -108,7 +108,7 @@ public final class ConfiguredEncryption implements Encryption {
         active = next;
         metrics.recordReload(true);
         metrics.showConfig(config.hash());
-        LOG.info("Reloaded the configuration of encryption, {}", config.hash());
+        LOG.info("Reloaded the encryption configuration, {}", config.hash());
         announceKeys();
     }
 

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
 
-/// An EncryptionConfiguration with a random key, for a cluster whose operator brings none.
+/// An EncryptionConfiguration with a random key, for a cluster that is given none.
 public final class GeneratedKeyFile {
     private GeneratedKeyFile() {}
 

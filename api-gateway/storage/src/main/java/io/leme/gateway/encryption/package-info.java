@@ -6,8 +6,6 @@
 ///
 /// Invariants: a configuration takes effect as a whole or not at all. No key and no plain value is
 /// part of a log line or an error.
-///
-/// Opened by `server`; called by the object stores.
 @NullMarked
 package io.leme.gateway.encryption;
 

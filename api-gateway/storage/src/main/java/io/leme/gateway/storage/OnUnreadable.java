@@ -1,6 +1,6 @@
 package io.leme.gateway.storage;
 
-/// What a list or a watch does about a value that can't be read.
+/// How a list or a watch handles a value that can't be read.
 public enum OnUnreadable {
     /// A list that may hold the object fails, because its client would take the object for deleted.
     /// A watch has no event until the object is readable again or deleted.

@@ -3,7 +3,7 @@ package io.leme.gateway.storage;
 import io.leme.machinery.meta.User;
 import java.util.function.Supplier;
 
-/// For whom the writes of a thread are made. The store records it with their revisions.
+/// The author of the current thread's writes, which the store records with their revisions.
 ///
 /// @param impersonator who has acted as the user; empty if nobody has
 /// @param client the program of the user

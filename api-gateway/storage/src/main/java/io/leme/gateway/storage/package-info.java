@@ -1,7 +1,7 @@
 /// The storage interface of the registry: get, list, create, guaranteed update, delete and watch of
 /// the objects of one type.
 ///
-/// Words. An [io.leme.gateway.storage.ObjectStore] contains the objects of one resource type; their
+/// Terms. An [io.leme.gateway.storage.ObjectStore] contains the objects of one resource type; their
 /// versions are revisions of the whole store. A **guaranteed update** reads an object, lets a
 /// function decide on the change, and writes only if the object has not changed in between; else it
 /// starts again, a limited number of times. A **signal** is a message of a watch.
@@ -11,7 +11,6 @@
 /// order.
 ///
 /// Implemented in memory (tests), on the client of the store (`storage.etcd`) and by the cache.
-/// Used by `registry`.
 @NullMarked
 package io.leme.gateway.storage;
 

@@ -6,7 +6,7 @@ import io.leme.machinery.pki.CertificateSubject;
 import io.leme.machinery.pki.PkiException;
 import java.util.List;
 
-/// For whom a signing request wants a certificate.
+/// The subject of a certificate signing request.
 ///
 /// @param commonName the user; empty without one
 /// @param organizations the groups

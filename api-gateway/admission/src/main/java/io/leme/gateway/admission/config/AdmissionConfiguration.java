@@ -1,9 +1,9 @@
 package io.leme.gateway.admission.config;
 
-import io.leme.gateway.admission.optional.EventRateLimit;
-import io.leme.gateway.admission.optional.ImagePolicyWebhook;
-import io.leme.gateway.admission.optional.PodTolerationRestriction.ClusterTolerations;
+import io.leme.gateway.admission.plugin.EventRateLimit;
+import io.leme.gateway.admission.plugin.ImagePolicyWebhook;
 import io.leme.gateway.admission.plugin.LimitedResources;
+import io.leme.gateway.admission.plugin.PodTolerationRestriction.ClusterTolerations;
 import io.leme.gateway.admission.podsecurity.PodSecurityConfiguration;
 import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;

@@ -1,6 +1,6 @@
 package io.leme.gateway.admission.config;
 
-import io.leme.gateway.admission.optional.EventRateLimit;
+import io.leme.gateway.admission.plugin.EventRateLimit;
 import io.leme.gateway.admission.plugin.LimitedResources;
 import io.leme.gateway.admission.plugin.QuotaScope;
 import io.leme.gateway.configfile.ConfigField;

@@ -13,15 +13,9 @@ import java.util.List;
 
 /// Copies the region and the zone of a node to the pods that are assigned to it, where their
 /// containers can read them. Labels of the pod with these names are replaced.
-public final class PodTopologyLabels implements AdmissionPlugin {
+public record PodTopologyLabels(ObjectLookup objects) implements AdmissionPlugin {
     private static final List<String> LABELS =
             List.of("topology.kubernetes.io/region", "topology.kubernetes.io/zone");
-
-    private final ObjectLookup objects;
-
-    public PodTopologyLabels(ObjectLookup objects) {
-        this.objects = objects;
-    }
 
     @Override
     public void mutate(AdmissionRequest request) {

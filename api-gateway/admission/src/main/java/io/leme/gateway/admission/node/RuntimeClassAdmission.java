@@ -18,18 +18,12 @@ import java.util.stream.Collectors;
 
 /// Gives new pods what their runtime class defines: the overhead of the runtime, and the nodes that
 /// have it. This is the plugin `RuntimeClass` of kube-apiserver.
-public final class RuntimeClassAdmission implements AdmissionPlugin {
+public record RuntimeClassAdmission(ObjectLookup objects) implements AdmissionPlugin {
     private static final GroupVersionResource CLASSES =
             new GroupVersionResource("node.k8s.io", "v1", "runtimeclasses");
     private static final String OVERHEAD = "overhead";
     private static final String FIXED = "podFixed";
     private static final String SELECTOR = "nodeSelector";
-
-    private final ObjectLookup objects;
-
-    public RuntimeClassAdmission(ObjectLookup objects) {
-        this.objects = objects;
-    }
 
     @Override
     public void mutate(AdmissionRequest request) {

@@ -1,7 +1,5 @@
-/// Plugins about nodes: what kubelets may change, the state of new nodes, and what pods get because
-/// of the nodes that they are for.
-///
-/// Called through the chain in `admission`.
+/// Plugins for nodes: restrictions on kubelets, the taint of new nodes, and the tolerations,
+/// topology labels and runtime classes of pods.
 @NullMarked
 package io.leme.gateway.admission.node;
 

@@ -22,18 +22,12 @@ import java.util.Map;
 /// Enforces the limit ranges of a namespace on new and resized pods and on all writes of claims,
 /// and sets default requests and limits on containers. This is the plugin `LimitRanger` of
 /// kube-apiserver.
-public final class LimitRanger implements AdmissionPlugin {
+public record LimitRanger(ObjectLookup objects) implements AdmissionPlugin {
     private static final GroupVersionResource RANGES =
             new GroupVersionResource("", "v1", "limitranges");
     private static final GroupResource CLAIMS = new GroupResource("", "persistentvolumeclaims");
 
     private static final String ANNOTATION = "kubernetes.io/limit-ranger";
-
-    private final ObjectLookup objects;
-
-    public LimitRanger(ObjectLookup objects) {
-        this.objects = objects;
-    }
 
     @Override
     public void mutate(AdmissionRequest request) {

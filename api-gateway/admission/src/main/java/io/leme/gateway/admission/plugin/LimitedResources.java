@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// What may be used only in namespaces that have a quota for it.
+/// The resources and scopes that may be used only in namespaces with a quota for them.
 ///
 /// @param names by resource, texts of which the name of a usage has to contain one to be limited
 /// @param scopes objects that match one need a quota with a scope of that name which they match too

@@ -18,19 +18,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Resolves the priority class of new pods into a number and a preemption policy, which schedulers
 /// and kubelets use. Later changes of the class do not affect existing pods.
-public final class PodPriority implements AdmissionPlugin {
+public record PodPriority(ObjectLookup objects) implements AdmissionPlugin {
     private static final GroupVersionResource CLASSES =
             new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
     private static final String CLASS = "priorityClassName";
     private static final String PRIORITY = "priority";
     private static final String POLICY = "preemptionPolicy";
     private static final String PREEMPTS = PreemptionPolicy.PREEMPT_LOWER_PRIORITY.text();
-
-    private final ObjectLookup objects;
-
-    public PodPriority(ObjectLookup objects) {
-        this.objects = objects;
-    }
 
     @Override
     public void mutate(AdmissionRequest request) {

@@ -19,7 +19,11 @@ import java.util.random.RandomGenerator;
 ///
 /// The account `default` is created shortly after its namespace. Pods that come earlier wait for it
 /// a little, as in Kubernetes.
-public final class ServiceAccountAdmission implements AdmissionPlugin {
+///
+/// @param pause sleeps for a tenth of a second between two lookups of an account
+/// @param random for the names of volumes; thread-safe
+public record ServiceAccountAdmission(ObjectLookup objects, Runnable pause, RandomGenerator random)
+        implements AdmissionPlugin {
     private static final GroupVersionResource ACCOUNTS =
             new GroupVersionResource("", "v1", "serviceaccounts");
     private static final String DEFAULT = "default";
@@ -27,18 +31,6 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final String SECRETS = "imagePullSecrets";
     private static final String MOUNTS_TOKEN = "automountServiceAccountToken";
     private static final int MAX_LOOKUPS = 10;
-
-    private final ObjectLookup objects;
-    private final Runnable pause;
-    private final RandomGenerator random;
-
-    /// @param pause sleeps for a tenth of a second between two lookups of an account
-    /// @param random for the names of volumes; thread-safe
-    public ServiceAccountAdmission(ObjectLookup objects, Runnable pause, RandomGenerator random) {
-        this.objects = objects;
-        this.pause = pause;
-        this.random = random;
-    }
 
     @Override
     public void mutate(AdmissionRequest request) {

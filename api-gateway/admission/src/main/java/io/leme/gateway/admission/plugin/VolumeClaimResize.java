@@ -13,15 +13,9 @@ import java.math.BigDecimal;
 
 /// Refuses to enlarge a bound volume claim unless its storage class allows that. This is the plugin
 /// `PersistentVolumeClaimResize` of kube-apiserver.
-public final class VolumeClaimResize implements AdmissionPlugin {
+public record VolumeClaimResize(ObjectLookup objects) implements AdmissionPlugin {
     private static final GroupVersionResource CLASSES =
             new GroupVersionResource("storage.k8s.io", "v1", "storageclasses");
-
-    private final ObjectLookup objects;
-
-    public VolumeClaimResize(ObjectLookup objects) {
-        this.objects = objects;
-    }
 
     @Override
     public void validate(AdmissionRequest request) {

@@ -1,8 +1,5 @@
-/// Plugins that do the same as those of kube-apiserver: namespace lifecycle, limit ranges, quotas,
-/// priorities, tolerations, service accounts, default classes, volume claims and certificate
-/// signing requests.
-///
-/// Called through the chain in `admission`.
+/// The admission plugins of kube-apiserver that have no package of their own: limit ranges, quotas,
+/// priorities, service accounts, default classes, volume claims, and those that are off by default.
 @NullMarked
 package io.leme.gateway.admission.plugin;
 

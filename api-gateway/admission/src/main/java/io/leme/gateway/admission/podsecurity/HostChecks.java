@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The checks that keep pods away from their node: its namespaces, ports, files and processes.
+/// The checks of a pod's access to its node: host namespaces, ports, paths and processes.
 final class HostChecks {
     private static final Set<String> HARMLESS_VOLUMES =
             Set.of(

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The checks of what the processes of a pod may do: as whom they run, their capabilities, and the
-/// settings of the kernel.
+/// The checks of a pod's privileges: users, capabilities and sysctls.
 final class PrivilegeChecks {
     /// The capabilities that containers have by default.
     private static final Set<String> DEFAULT_CAPABILITIES =

@@ -4,8 +4,6 @@
 /// A standard has a level (`privileged`, `baseline` or `restricted`) and a version of Kubernetes. A
 /// namespace has one for each of three modes: `enforce` refuses pods, `warn` warns clients, and
 /// `audit` writes to the log. [PodSecurityStandards] has the checks of each level and version.
-///
-/// Called through the chain in `admission`.
 @NullMarked
 package io.leme.gateway.admission.podsecurity;
 

@@ -16,14 +16,8 @@ import java.util.stream.Collectors;
 
 /// Refuses a policy or a binding whose writer may not read its parameters, because messages and
 /// mutations can reveal them. kube-apiserver does so when it validates them.
-public final class ParameterPermissions implements AdmissionPlugin {
+public record ParameterPermissions(PolicyContext context) implements AdmissionPlugin {
     private static final String ANY = "*";
-
-    private final PolicyContext context;
-
-    public ParameterPermissions(PolicyContext context) {
-        this.context = context;
-    }
 
     /// A `paramKind` is checked when it changes. A `paramRef` is checked at each write, because
     /// other actions or resources of its binding can reveal the parameters too.

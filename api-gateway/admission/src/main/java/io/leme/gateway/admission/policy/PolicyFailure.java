@@ -3,7 +3,7 @@ package io.leme.gateway.admission.policy;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.Optional;
 
-/// Why a policy objects to a request.
+/// A violation or an error of a policy.
 ///
 /// @param binding empty if the policy can't be used with any binding
 /// @param reason of the `Status` that refuses the request

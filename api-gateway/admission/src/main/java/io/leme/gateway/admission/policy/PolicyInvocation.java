@@ -5,7 +5,7 @@ import io.leme.gateway.admission.ServedTypes.ServedType;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.Optional;
 
-/// A policy that is about a request, through one binding and with one of its parameters.
+/// A policy that matches a request, with one binding and one parameter.
 ///
 /// @param type in which it gets the objects
 /// @param parameter a null node if there is none

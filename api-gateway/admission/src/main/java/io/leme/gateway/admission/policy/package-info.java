@@ -3,7 +3,7 @@
 ///
 /// [ValidatingPolicies] and [MutatingPolicies] are the plugins. [PolicyPlugin] keeps the policies
 /// with their bindings, and [PolicyEvaluation] decides which of them are about a request and gives
-/// them their variables. [PolicyExpressionCheck] and [ParameterPermissions] admit the policies and
+/// them their variables. `PolicyExpressionCheck` and [ParameterPermissions] admit the policies and
 /// bindings themselves.
 @NullMarked
 package io.leme.gateway.admission.policy;

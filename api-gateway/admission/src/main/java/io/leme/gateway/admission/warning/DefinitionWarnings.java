@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Warns of what the schemas of a CustomResourceDefinition declare without effect.
+/// Warns of declarations in the schemas of a CustomResourceDefinition that have no effect.
 final class DefinitionWarnings {
     private final List<String> formats = new ArrayList<>();
     private final Set<String> sets = new TreeSet<>();

@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/// Warns of new objects, and of changed ones but pods, which are updated often and not by people.
+/// Adds warnings to creates and updates. Updates of pods are skipped, because they are frequent and
+/// come from programs.
 public final class ObjectWarnings implements AdmissionPlugin {
     private static final String STORAGE_CLASS = "volume.beta.kubernetes.io/storage-class";
     private static final String INGRESS_CLASS = "kubernetes.io/ingress.class";

@@ -1,5 +1,5 @@
 /// Warnings about objects that are valid, but do not do what their authors expect, or use what is
-/// deprecated. The words are those of Kubernetes.
+/// deprecated. The texts are those of Kubernetes.
 ///
 /// [ObjectWarnings] is a plugin of the chain in `admission`.
 @NullMarked

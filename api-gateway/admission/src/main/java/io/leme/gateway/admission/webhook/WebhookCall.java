@@ -143,7 +143,7 @@ record WebhookCall(
         if (!webhook.failsOpen()) {
             throw ApiErrors.internal(text);
         }
-        LOG.warn("The request goes on, because failurePolicy is Ignore: {}", text);
+        LOG.warn("The request is allowed, because failurePolicy is Ignore: {}", text);
         audit.add(type.failedOpen + ANNOTATIONS, position, webhook.name());
     }
 
@@ -210,7 +210,7 @@ record WebhookCall(
             throw invalid("webhook response was absent");
         }
         if (response.hasNonNull("allowed") && !response.get("allowed").isBoolean()) {
-            throw invalid("response.allowed is no boolean");
+            throw invalid("response.allowed is not a boolean");
         }
         if (webhook.reviewVersion().equals("v1")) {
             String got =

@@ -2,9 +2,8 @@ package io.leme.gateway.admission.plugin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.admission.optional.EventRateLimit;
-import io.leme.gateway.admission.optional.EventRateLimit.Limit;
-import io.leme.gateway.admission.optional.EventRateLimit.Scope;
+import io.leme.gateway.admission.plugin.EventRateLimit.Limit;
+import io.leme.gateway.admission.plugin.EventRateLimit.Scope;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;

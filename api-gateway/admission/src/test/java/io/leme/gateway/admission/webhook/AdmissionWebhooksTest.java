@@ -391,10 +391,10 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                 "Ignore|{'allowed':false,'patch':'e30=','patchType':'Merge'}|denied the request",
                 "Ignore|{'allowed':true,'patch':'W3t9XQ==','patchType':'JSONPatch'}|Internal error",
                 "Ignore|{'allowed':true,'patch':'e30=','patchType':'JSONPatch'}|",
-                "Fail|{'allowed':'true'}|response.allowed is no boolean",
+                "Fail|{'allowed':'true'}|response.allowed is not a boolean",
                 "Fail|{'allowed':true,'patch':'e30='}|response.patch but not response.patchType",
                 "Fail|{'allowed':true,'patch':'e30=','patchType':''}|invalid response.patchType",
-                "Fail|{'allowed':1}|response.allowed is no boolean",
+                "Fail|{'allowed':1}|response.allowed is not a boolean",
                 "Fail|{'allowed':true,'uid':'other'}|expected response.uid",
                 "Fail|{'allowed':true,'patchType':''}|response.patchType but not response.patch"
             })

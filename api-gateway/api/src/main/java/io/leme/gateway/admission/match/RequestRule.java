@@ -6,7 +6,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.TextList;
 import java.util.List;
 
-/// The requests that a webhook or a policy is about: the `RuleWithOperations` of Kubernetes. Each
+/// The requests that a webhook or a policy applies to: the `RuleWithOperations` of Kubernetes. Each
 /// list may contain `*`.
 ///
 /// @param resources `RESOURCE` or `RESOURCE/SUBRESOURCE`

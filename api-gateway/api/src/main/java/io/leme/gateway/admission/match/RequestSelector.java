@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Selects the requests that a webhook or a policy is about, by rules and labels.
+/// Selects the requests that a webhook or a policy applies to, by rules and labels.
 ///
 /// @param rules one of them has to match
 /// @param excluded none of them may match

@@ -1,6 +1,4 @@
 /// Which requests a webhook or an admission policy is about: rules, selectors and match conditions.
-///
-/// Called by `admission.webhook` and `admission.policy`.
 @NullMarked
 package io.leme.gateway.admission.match;
 

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The objects of its namespace that a pod names. The node authorizer opens them to the pod's
-/// kubelet, and so a kubelet may create no pod that has any.
+/// The objects that a pod references in its namespace. The node authorizer lets the pod's kubelet
+/// read them, so a kubelet may not create a pod with such references.
 public record PodReferences(JsonNode pod) {
     private static final List<String> SECRETS_OF_VOLUMES =
             List.of(

@@ -19,7 +19,7 @@ import io.leme.machinery.view.PodView;
 import java.time.Instant;
 import java.util.List;
 
-/// The answer of a PodDisruptionBudget to an eviction.
+/// Decides whether a PodDisruptionBudget allows an eviction.
 ///
 /// @param tree the budget, read only
 record DisruptionBudget(ObjectNode tree) {

@@ -1,7 +1,5 @@
 /// The subresources of pods that are posted to: `binding`, which gives a pod its node, and
 /// `eviction`, which deletes it as far as its disruption budget allows.
-///
-/// Called by `registry.kind`.
 @NullMarked
 package io.leme.gateway.kind.action;
 

@@ -1,7 +1,7 @@
 /// The rules of custom resource definitions: their names, versions and conversion webhooks, and
 /// whether their schemas are structural.
 ///
-/// Called by `registry.kind`. The custom resources themselves are served by `registry.custom`.
+/// The custom resources themselves are served by `kind.custom`.
 @NullMarked
 package io.leme.gateway.kind.apiextensions;
 

@@ -45,7 +45,7 @@ public final class CellFunctions {
         StorageCells.addTo(cells);
         NodeCells.addTo(cells);
         PolicyCells.addTo(cells);
-        AggregationCells.addTo(cells);
+
         DefinitionCells.addTo(cells);
         return Collections.unmodifiableMap(cells.byName);
     }
@@ -131,29 +131,5 @@ public final class CellFunctions {
 
     static Condition condition(ObjectNode object, String type) {
         return Condition.find(object.path("status"), type);
-    }
-
-    /// Cells of API services.
-    static final class AggregationCells {
-        private AggregationCells() {}
-
-        static void addTo(CellFunctions cells) {
-            cells.text("api-service", AggregationCells::service);
-            cells.text("api-available", AggregationCells::available);
-        }
-
-        private static String service(ObjectNode api) {
-            JsonNode service = api.at("/spec/service");
-            return service.isObject()
-                    ? service.path("namespace").asText("") + "/" + service.path("name").asText("")
-                    : "Local";
-        }
-
-        private static String available(ObjectNode api) {
-            Condition condition = CellFunctions.condition(api, "Available");
-            String status = condition.json().path("status").asText("Unknown");
-            String reason = condition.reason();
-            return condition.isTrue() || reason.isEmpty() ? status : status + " (" + reason + ")";
-        }
     }
 }

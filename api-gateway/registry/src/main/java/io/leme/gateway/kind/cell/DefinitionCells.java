@@ -3,17 +3,20 @@ package io.leme.gateway.kind.cell;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Cells of custom resource definitions and of storage version migrations.
+/// Cells of custom resource definitions, API services and storage version migrations.
 final class DefinitionCells {
     private static final List<String> MIGRATION_STATES = List.of("Running", "Failed", "Succeeded");
 
     private DefinitionCells() {}
 
     static void addTo(CellFunctions cells) {
+        cells.text("api-service", DefinitionCells::service);
+        cells.text("api-available", DefinitionCells::available);
         cells.text("definition-versions", DefinitionCells::versions);
         cells.flag(
                 "established",
@@ -49,5 +52,19 @@ final class DefinitionCells {
                 .map(each -> each.path("type").asText())
                 .filter(MIGRATION_STATES::contains)
                 .reduce("Unknown", (_, later) -> later);
+    }
+
+    private static String service(ObjectNode api) {
+        JsonNode service = api.at("/spec/service");
+        return service.isObject()
+                ? service.path("namespace").asText("") + "/" + service.path("name").asText("")
+                : "Local";
+    }
+
+    private static String available(ObjectNode api) {
+        Condition condition = CellFunctions.condition(api, "Available");
+        String status = condition.json().path("status").asText("Unknown");
+        String reason = condition.reason();
+        return condition.isTrue() || reason.isEmpty() ? status : status + " (" + reason + ")";
     }
 }

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Cells of services, endpoints, ingresses and network policies.
+/// Cells of services, endpoints, ingresses and IP addresses.
 final class NetworkCells {
     private static final int MOST_ENDPOINTS = 3;
 

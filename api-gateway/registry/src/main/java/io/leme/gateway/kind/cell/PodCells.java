@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Cells of pods and pod templates.
+/// Cells of pods.
 final class PodCells {
     private PodCells() {}
 

@@ -3,8 +3,6 @@
 ///
 /// Words, order and placeholders such as `<none>` are those of the printers of Kubernetes. A cell
 /// function never fails: an absent value, or one of another type, reads as empty.
-///
-/// Called by `registry.kind`.
 @NullMarked
 package io.leme.gateway.kind.cell;
 

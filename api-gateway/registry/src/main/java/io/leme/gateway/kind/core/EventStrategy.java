@@ -9,6 +9,7 @@ import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.registry.SelectableField;
 import io.leme.gateway.registry.TableColumn;
+import io.leme.machinery.codec.JsonEquality;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ZeroValues;
 import io.leme.machinery.meta.GroupVersion;
@@ -23,6 +24,23 @@ import java.util.stream.Stream;
 
 /// Events, stored as core/v1; `events.k8s.io/v1` serves the same objects.
 public final class EventStrategy implements ResourceStrategy {
+    /// In `events.k8s.io/v1`: all fields but `series`, so that an event can only be counted.
+    private static final List<String> IMMUTABLE =
+            List.of(
+                    "involvedObject",
+                    "reason",
+                    "message",
+                    "source",
+                    "firstTimestamp",
+                    "lastTimestamp",
+                    "count",
+                    "type",
+                    "eventTime",
+                    "action",
+                    "related",
+                    "reportingComponent",
+                    "reportingInstance");
+
     private static final List<String> REFERENCE_FIELDS =
             List.of(
                     "kind",
@@ -87,7 +105,7 @@ public final class EventStrategy implements ResourceStrategy {
         List<FieldError> errors = problems(event);
         errors.removeAll(problems(current));
         if (ofEventsV1) {
-            EventsV1Validation.checkReplacement(event, current, errors);
+            requireUnchanged(event, current, errors);
         }
         return errors;
     }
@@ -181,5 +199,25 @@ public final class EventStrategy implements ResourceStrategy {
         JsonNode series = event.at("/series/count");
         int count = series.isNumber() ? series.asInt() : event.path("count").asInt(0);
         return Math.max(1, count);
+    }
+
+    /// Errors name the fields of the stored version, as in Kubernetes.
+    private static void requireUnchanged(
+            ObjectNode event, ObjectNode current, List<FieldError> errors) {
+        for (String field : IMMUTABLE) {
+            JsonNode value = event.path(field);
+            JsonNode before = current.path(field);
+            boolean same = isUnset(value) ? isUnset(before) : JsonEquality.same(value, before);
+            if (!same) {
+                String name = field.equals("reportingComponent") ? "reportingController" : field;
+                errors.add(FieldError.invalid(name, value, "field is immutable"));
+            }
+        }
+    }
+
+    private static boolean isUnset(JsonNode value) {
+        return value.isContainerNode()
+                ? value.isEmpty()
+                : value.isNumber() ? value.asInt() == 0 : value.asText("").isEmpty();
     }
 }

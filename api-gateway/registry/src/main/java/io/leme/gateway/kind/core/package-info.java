@@ -1,7 +1,5 @@
 /// Built-in kinds with a strategy class of their own instead of an entry in the table of kinds:
 /// config maps, secrets, events, leases, namespaces and service accounts.
-///
-/// Called by `registry.kind`.
 @NullMarked
 package io.leme.gateway.kind.core;
 

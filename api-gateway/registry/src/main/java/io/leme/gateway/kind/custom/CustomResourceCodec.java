@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The one way between the stored objects of a custom kind and a served version, as in
+/// Converts between the stored objects of a custom kind and a served version, as in
 /// apiextensions-apiserver.
 ///
 /// A read prunes an object and gives it its defaults by the version in which it is stored. If that

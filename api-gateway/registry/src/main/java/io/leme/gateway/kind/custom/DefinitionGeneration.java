@@ -14,8 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// What lasts as long as a definition keeps its `spec`: its schemas, and the watches that were
-/// served by them.
+/// The schemas and open watches of a definition, which are kept until its `spec` changes.
 ///
 /// Threads: the one that builds the catalogs; watches come and go on any.
 final class DefinitionGeneration {

@@ -10,7 +10,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.time.Instant;
 import java.util.List;
 
-/// The stored definitions at one moment, and the same with the status that they should have.
+/// A snapshot of the stored definitions, with the desired status of each.
 record DefinitionStatuses(List<ApiObject> stored, List<ApiObject> decided) {
     private static final RequestContext CONTEXT =
             RequestContext.GATEWAY.by("crd-status-controller");

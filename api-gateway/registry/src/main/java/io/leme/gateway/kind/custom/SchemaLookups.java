@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// The patterns and enums that one validation has met, so that they are prepared once and not for
-/// each element of a list.
+/// Caches the patterns and enums of one validation, so that they are not prepared again for each
+/// element of a list.
 final class SchemaLookups {
     private static final int MAX_PATTERNS = 64;
 

@@ -8,8 +8,6 @@
 /// in this gateway and in all others, and then marked as established. A terminating definition is
 /// served until its objects are deleted, and is removed then. It admits no new ones: a create
 /// succeeds only if the store still has the definition that admitted it.
-///
-/// Called by the server wiring.
 @NullMarked
 package io.leme.gateway.kind.custom;
 

@@ -23,8 +23,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The values that one attempt to write a service allocates, and the guards of that write. What
-/// can't be had is refused with the error of kube-apiserver.
+/// The values that one attempt to write a service allocates, and the guards of that write. An
+/// unavailable value is rejected with the error of kube-apiserver.
 final class ServiceAllocation {
     /// A transaction of the store has at most 128 comparisons. Further new values of one write are
     /// protected only by the age that an orphan must have.

@@ -22,7 +22,8 @@ public record ServiceNetwork(List<AddressRange> ranges, PortRange nodePorts) {
         ranges = List.copyOf(ranges);
         if (ranges.isEmpty()
                 || ranges.stream().map(AddressRange::family).distinct().count() < ranges.size()) {
-            throw new IllegalArgumentException("not one network for each IP family: " + ranges);
+            throw new IllegalArgumentException(
+                    "expected one network for each IP family: " + ranges);
         }
     }
 

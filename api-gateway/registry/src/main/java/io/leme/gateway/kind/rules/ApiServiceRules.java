@@ -7,13 +7,7 @@ import java.time.InstantSource;
 
 /// API services: the server of a group and version. Those without a `service` stand for what the
 /// gateway serves itself, and are available as soon as they exist.
-public final class ApiServiceRules implements KindRules {
-
-    private final InstantSource clock;
-
-    public ApiServiceRules(InstantSource clock) {
-        this.clock = clock;
-    }
+public record ApiServiceRules(InstantSource clock) implements KindRules {
 
     @Override
     public void prepareForCreate(ObjectNode api) {

@@ -10,14 +10,9 @@ import java.util.List;
 
 /// Certificate signing requests: the request is PEM, and is signed with the key in it. Its signer
 /// checks what it asks for.
-public final class CertificateSigningRequestRules implements KindRules {
-
-    private final InstantSource clock;
-
-    /// @param clock for the times of conditions
-    public CertificateSigningRequestRules(InstantSource clock) {
-        this.clock = clock;
-    }
+///
+/// @param clock for the times of conditions
+public record CertificateSigningRequestRules(InstantSource clock) implements KindRules {
 
     /// The request itself never changes.
     @Override

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Nodes: their taints, and what is set once, the networks of their pods and the provider's name.
+/// Nodes: their taints, and the fields that can be set only once, `podCIDRs` and `providerID`.
 public final class NodeRules implements KindRules {
 
     /// `podCIDR` is the first of `podCIDRs`; if they differ it wins, because older clients set it

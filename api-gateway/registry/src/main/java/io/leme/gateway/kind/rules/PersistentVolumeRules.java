@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Persistent volumes: their capacity, and their source, which is immutable.
-public final class PersistentVolumeRules implements KindRules {
+///
+/// @param clock for the time of a change of the phase
+public record PersistentVolumeRules(InstantSource clock) implements KindRules {
     /// The fields of `spec` that are not volume sources.
     private static final Set<String> NOT_SOURCES =
             Set.of(
@@ -47,13 +49,6 @@ public final class PersistentVolumeRules implements KindRules {
     private static final String PHASE_TIME = "lastPhaseTransitionTime";
 
     private static final Pattern ROOT = Pattern.compile("/(?:\\.?/)*+\\.?");
-
-    private final InstantSource clock;
-
-    /// @param clock for the time of a change of the phase
-    public PersistentVolumeRules(InstantSource clock) {
-        this.clock = clock;
-    }
 
     @Override
     public void prepareForCreate(ObjectNode volume) {

@@ -7,7 +7,7 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.Map;
 
-/// Priority classes: the highest values and the names with `system-` are those of Kubernetes.
+/// Priority classes: the highest values and the prefix `system-` are reserved for Kubernetes.
 public final class PriorityClassRules implements KindRules {
     private static final long HIGHEST = 1_000_000_000;
     private static final String PREFIX = "system-";

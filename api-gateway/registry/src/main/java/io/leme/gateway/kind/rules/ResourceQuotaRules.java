@@ -7,7 +7,7 @@ import io.leme.gateway.kind.validation.ValidatedField;
 import java.util.List;
 import java.util.Set;
 
-/// Resource quotas: what they limit, and the scopes that they apply to.
+/// Resource quotas: their limits and scopes.
 public final class ResourceQuotaRules implements KindRules {
     private static final String BEST_EFFORT = "BestEffort";
     private static final String OF_VOLUMES = "VolumeAttributesClass";

@@ -7,7 +7,7 @@ import io.leme.gateway.kind.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Runtime classes: what their pods need in addition, and the nodes that have the runtime.
+/// Runtime classes: their pod overhead and scheduling constraints.
 public final class RuntimeClassRules implements KindRules {
     @Override
     public void validate(ValidatedField runtime) {

@@ -9,7 +9,7 @@ import io.leme.machinery.view.ConditionStatus;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Storage version migrations: the resource to rewrite, and an outcome that stays. The migration
+/// Storage version migrations: the resource to rewrite, and their final conditions. The migration
 /// itself is done by kube-controller-manager.
 public final class StorageVersionMigrationRules implements KindRules {
     private static final Pattern REVISION = Pattern.compile("[1-9][0-9]*");

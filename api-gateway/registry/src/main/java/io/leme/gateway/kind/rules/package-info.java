@@ -1,9 +1,6 @@
-/// The interface for behaviour of a kind that the tables of `registry.kind` can't describe, and its
-/// small implementations: roles, bindings, volumes, nodes, quotas, devices, webhook configurations,
-/// admission policies, flow control and certificate signing requests.
-///
-/// Called by `registry.kind`; `workload`, `network` and `apiextensions` implement the same
-/// interface.
+/// [KindRules], the interface for behaviour of a kind that the tables can't describe, and its
+/// implementations for volumes, nodes, quotas, devices, admission policies, flow control and other
+/// small kinds.
 @NullMarked
 package io.leme.gateway.kind.rules;
 

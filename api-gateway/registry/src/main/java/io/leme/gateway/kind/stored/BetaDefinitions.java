@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /// Converts a CustomResourceDefinition of `v1beta1`, which is the version that kube-apiserver
-/// stores. There, what all versions of a custom kind agree on stands once in `spec`.
+/// stores. There, settings that all versions of a custom kind share appear once in `spec`.
 final class BetaDefinitions {
     private static final String COLUMNS = "additionalPrinterColumns";
     private static final String REVIEW_VERSIONS = "conversionReviewVersions";

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Jobs: by default they select their pods by a label with their own uid.
-public final class JobRules implements KindRules {
+public record JobRules(Features features) implements KindRules {
     private static final String UID = "controller-uid";
     private static final String NAME = "job-name";
 
@@ -32,12 +32,6 @@ public final class JobRules implements KindRules {
                     "backoffLimitPerIndex",
                     "managedBy",
                     "successPolicy");
-
-    private final Features features;
-
-    public JobRules(Features features) {
-        this.features = features;
-    }
 
     @Override
     public void defaults(ObjectNode job) {

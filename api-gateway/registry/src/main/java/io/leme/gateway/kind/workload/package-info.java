@@ -1,7 +1,5 @@
 /// The rules of pods and of the kinds that create, scale or protect them: deployments, stateful
 /// sets, daemon sets, jobs, autoscalers and disruption budgets.
-///
-/// Called by `registry.kind`.
 @NullMarked
 package io.leme.gateway.kind.workload;
 

@@ -3,8 +3,6 @@
 ///
 /// Invariants. Computed objects support only get, list and watch. A watch sends the present objects
 /// and then nothing until it ends.
-///
-/// Called by the wiring of the gateway, which adds these resources to the catalog.
 @NullMarked
 package io.leme.gateway.registry.computed;
 

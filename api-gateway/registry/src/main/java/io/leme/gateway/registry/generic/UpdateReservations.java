@@ -13,8 +13,8 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Follows the attempts of one update. It releases what an attempt has reserved in vain, before the
-/// next one begins, and in the end what the object no longer needs. Nothing is released twice.
+/// Tracks the reservations of one update. It releases those of a failed attempt before the next one
+/// begins, and finally those that the object no longer needs. Nothing is released twice.
 final class UpdateReservations implements ObjectUpdate {
     private final ResourceStrategy strategy;
     private final ObjectUpdate update;

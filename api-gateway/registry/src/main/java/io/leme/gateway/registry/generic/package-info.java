@@ -4,8 +4,6 @@
 /// `StoredResource` combines a strategy with an object store and delegates each verb to an
 /// operation. The order of a write is: defaults, mutating admission, `managedFields`, preparation
 /// by the strategy, validation, validating admission, reservations, store.
-///
-/// Called by `registry.kind` and `registry.custom`, which create the resources.
 @NullMarked
 package io.leme.gateway.registry.generic;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.machinery.meta.GroupVersion;
 
-/// What is specific to a kind of [MemoryResource]. Its methods are called one at a time.
+/// The behaviour of one kind of [MemoryResource]. Its methods are called one at a time.
 ///
 /// @param <S> the parsed `spec`; a write that leaves it equal restarts nothing
 public interface MemoryKind<S> {

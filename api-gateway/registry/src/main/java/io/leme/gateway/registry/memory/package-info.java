@@ -3,8 +3,6 @@
 ///
 /// Invariants. An object is in force when its write returns, and no longer when its delete returns:
 /// there is no admission, no finalizer and no watch. Unknown fields are refused.
-///
-/// Called by the extension of a gateway, which adds these resources to the catalog.
 @NullMarked
 package io.leme.gateway.registry.memory;
 

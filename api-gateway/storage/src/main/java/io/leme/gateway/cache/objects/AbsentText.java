@@ -3,7 +3,7 @@ package io.leme.gateway.cache.objects;
 import io.leme.machinery.codec.compact.IndirectText;
 import java.util.function.Supplier;
 
-/// The text of a stub.
+/// Stands in for the text of an object after its eviction from the cache.
 ///
 /// @param source reads it from the store
 @SuppressWarnings("ArrayRecordComponent") // Nobody compares texts.

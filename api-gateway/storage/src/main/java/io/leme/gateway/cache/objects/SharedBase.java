@@ -4,7 +4,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.compact.DeltaBase;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A base, and the count of what refers to it.
+/// A base text with its reference count.
 ///
 /// Threads: guarded by the lock of its [ObjectSet]; [#shareBytes] may be called without it.
 final class SharedBase {

@@ -1,7 +1,5 @@
 /// The ciphers of stored values, in the byte layouts of kube-apiserver. They know nothing of
 /// prefixes or of where their keys come from.
-///
-/// Called by `encryption` and `encryption.kms`.
 @NullMarked
 package io.leme.gateway.encryption.cipher;
 

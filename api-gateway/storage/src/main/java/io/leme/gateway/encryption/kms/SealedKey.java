@@ -60,7 +60,7 @@ record SealedKey(
         requireSize("encrypted DEK source", ciphertext.size());
         requireKeyId(keyId);
         if (!annotations.keySet().stream().allMatch(SealedKey::isDomain)) {
-            throw new IOException("the key of an annotation is no fully qualified domain name");
+            throw new IOException("the key of an annotation is not a fully qualified domain name");
         }
         if (annotationBytes() > MAX_ANNOTATION_BYTES) {
             throw new IOException(

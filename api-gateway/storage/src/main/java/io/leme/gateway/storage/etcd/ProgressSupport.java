@@ -104,7 +104,9 @@ final class ProgressSupport {
                 .thenAccept(status -> record(endpoint, status.version()))
                 .exceptionally(unreachable -> {
                     LOG.debug(
-                            "{} does not tell its version: {}", endpoint, unreachable.getMessage());
+                            "{} did not report its version: {}",
+                            endpoint,
+                            unreachable.getMessage());
                     return null;
                 });
     }
@@ -113,7 +115,7 @@ final class ProgressSupport {
         known.put(endpoint, isReliableVersion(version));
         if (!isReliableVersion(version)) {
             LOG.info(
-                    "{} is version {}, whose progress can't be trusted: lists are read from it.",
+                    "{} is version {}, with unreliable watch progress: lists bypass the cache.",
                     endpoint,
                     version);
         }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the place of [Compactor] in a store that keeps a history. It moves the [ReadWindow] as
-/// that would, but compacts only what the retention has let go.
+/// Replaces [Compactor] in a store that keeps a history. It moves the [ReadWindow] in the same way,
+/// but compacts only revisions outside the retention.
 ///
 /// It writes `compact_rev_key` twice in each interval, whoever has written it last. A
 /// kube-apiserver or a gateway without a retention compacts only if nobody has for a whole

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
 
-/// Finds out which elements of a list continue those of its previous state.
+/// Matches the elements of a list with those of its previous state.
 final class ElementOrigins {
     /// The origin of a new element.
     static final int NONE = -1;

@@ -39,7 +39,7 @@ final class StoredKind {
         try (JsonParser in = JsonText.parser(value)) {
             in.nextToken();
             if (in.skipChildren().nextToken() != null) {
-                throw new IOException("the value goes on after its end");
+                throw new IOException("the value has trailing data");
             }
         }
     }

@@ -125,4 +125,11 @@ public interface KeySpace {
     ///
     /// @param after revision after which the feed begins
     Feed feed(String prefix, long after, Listener listener);
+
+    /// The first key after all keys with this prefix. Keys are ASCII, so the last character can be
+    /// incremented.
+    static String endOfPrefix(String prefix) {
+        int last = prefix.length() - 1;
+        return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
+    }
 }

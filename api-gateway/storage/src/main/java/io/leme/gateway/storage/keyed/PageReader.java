@@ -99,7 +99,7 @@ final class PageReader {
                 new ChunkedRange(
                         keys,
                         from,
-                        KeyRanges.endOfPrefix(scope),
+                        KeySpace.endOfPrefix(scope),
                         revision,
                         largest == 0 ? UNKNOWN_VALUE_BYTES : largest);
         while (true) {

@@ -5,7 +5,7 @@ import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.workqueue.WorkGate;
 import java.util.List;
 
-/// Refuses the writes that a reset of the cluster has overtaken.
+/// Rejects the writes of work that began before a reset of the cluster.
 public final class GatedKeySpace extends ForwardingKeySpace {
     private final WorkGate gate;
 

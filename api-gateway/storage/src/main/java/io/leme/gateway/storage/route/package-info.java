@@ -2,8 +2,6 @@
 ///
 /// Invariants: all objects of a resource are in one store, so its lists and watches are as
 /// consistent as with a single one. Resource versions of different stores are never compared.
-///
-/// Used by the first stage of the gateway's start.
 @NullMarked
 package io.leme.gateway.storage.route;
 

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads from the stores what the watches of all types need and the caches don't have.
+/// Reads the changes and initial states that watches need from the stores, if they are not cached.
 ///
 /// A watch asks only when its reader wants the next event, so one that is not read costs nothing.
 /// Changes go into the [ChangeHistory], where watches near each other share them. A watch that

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongSupplier;
 
-/// Bounds the memory of what was read back from the stores. The oldest is released first, whoever
-/// still needs it; the latest is kept whatever its size.
+/// Bounds the memory of data that was read back from the stores. The oldest entry is released
+/// first, even if a watch still needs it; the latest is kept whatever its size.
 ///
 /// Threads: any that holds no lock of a watch.
 final class ReadBack {

@@ -10,8 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What all watches have in common: a lifetime, periodic bookmarks, and a reader that waits or
-/// polls.
+/// The base class of watches: a lifetime, periodic bookmarks, and a reader that waits or polls.
 ///
 /// Threads: one reader; any thread may end the watch. The lock also guards the state of subclasses,
 /// whose abstract methods are called with it.

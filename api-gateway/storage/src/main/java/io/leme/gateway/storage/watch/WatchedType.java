@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
-/// Where the watches of one cached type find their events.
+/// The sources of events for the watches of one cached type.
 ///
 /// @param store below the cache
 /// @param compact makes a state from the store as small as those of the cache

@@ -1,6 +1,6 @@
 /// Watches: which events they get, where they find them, their bookmarks and their lifetimes.
 ///
-/// Words. A **change** holds the state of an object before and after a write. The **selection** of
+/// Terms. A **change** holds the state of an object before and after a write. The **selection** of
 /// a watch turns it into an event: DELETED when the object leaves the selection, ADDED when it
 /// enters. The **history** has the changes of a type that are in memory, and a **gap** where only
 /// the store has them.
@@ -13,8 +13,6 @@
 /// Threads: one thread per type publishes changes and never waits for a reader; one reader per
 /// watch takes events and never waits for the store, which [io.leme.gateway.storage.watch.CatchUp]
 /// reads for it.
-///
-/// Used by `cache` and `storage.keyed`; read by `http`.
 @NullMarked
 package io.leme.gateway.storage.watch;
 

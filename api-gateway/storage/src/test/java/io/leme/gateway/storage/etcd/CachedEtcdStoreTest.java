@@ -13,6 +13,7 @@ import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import java.io.IOException;
@@ -29,7 +30,11 @@ class CachedEtcdStoreTest extends EtcdStoreContract {
     void open() {
         stores =
                 new CachedObjectStores(
-                        new EtcdObjectStores(client(), "/registry", System::nanoTime),
+                        type ->
+                                new KeyObjectStore(
+                                        new EtcdKeySpace(client(), System::nanoTime),
+                                        type,
+                                        System::nanoTime),
                         PatientCaches.SETTINGS,
                         MemoryBudget.ofHeap(System::nanoTime),
                         System::nanoTime);

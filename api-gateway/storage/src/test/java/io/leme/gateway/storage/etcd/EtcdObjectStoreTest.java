@@ -9,6 +9,7 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class EtcdObjectStoreTest extends EtcdStoreContract {
     @Override
     protected ObjectStore store() {
-        return new EtcdObjectStores(client(), "/registry", System::nanoTime).open(TYPE);
+        return storeBelow("/registry");
     }
 
     @Test
@@ -38,7 +39,7 @@ class EtcdObjectStoreTest extends EtcdStoreContract {
 
     @Test
     void anotherPrefixIsAnotherCluster() {
-        ObjectStore other = new EtcdObjectStores(client(), "/k8s", System::nanoTime).open(TYPE);
+        ObjectStore other = storeBelow("/k8s");
         create("default", "a", "red");
 
         assertThat(other.get(new NamespacedName("default", "a"), new ReadVersion.MostRecent()))
@@ -59,5 +60,12 @@ class EtcdObjectStoreTest extends EtcdStoreContract {
                             WatchSignal.Failed.class,
                             failed -> assertThat(failed.status().reason()).isEqualTo("Expired"));
         }
+    }
+
+    private ObjectStore storeBelow(String prefix) {
+        return new KeyObjectStore(
+                new EtcdKeySpace(client(), System::nanoTime),
+                TYPE.withRoot(prefix),
+                System::nanoTime);
     }
 }

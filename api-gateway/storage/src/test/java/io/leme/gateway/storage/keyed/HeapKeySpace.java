@@ -65,7 +65,7 @@ public final class HeapKeySpace implements KeySpace {
 
     /// Deletes the keys below a prefix in one revision.
     public synchronized long deleteAll(String prefix) {
-        List<Entry> present = range(prefix, KeyRanges.endOfPrefix(prefix), 0, 0).entries();
+        List<Entry> present = range(prefix, KeySpace.endOfPrefix(prefix), 0, 0).entries();
         long next = ++revision;
         List<Put> deletions =
                 present.stream()

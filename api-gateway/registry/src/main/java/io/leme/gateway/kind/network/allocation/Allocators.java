@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// The parts that work on the records of one store.
+/// The allocators of cluster IPs and node ports for one store.
 public record Allocators(
         ClusterIpAllocator addresses,
         NodePortAllocator ports,

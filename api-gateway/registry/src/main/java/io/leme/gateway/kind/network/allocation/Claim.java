@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 
-/// The wish of a service for a value, in the terms of an allocation.
+/// A service's request for a cluster IP or a node port.
 ///
 /// @param value an address in its canonical form, or a port
 /// @param uid of the allocation; it differs between services that have had the same name

@@ -56,8 +56,8 @@ public final class StoreSharing {
                                 new PortBitmap.Change(new PortBitmap.State(state.ports(), true)))
                         .shared()) {
             LOG.info(
-                    "A kube-apiserver uses the store; gateways that know no bitmap of"
-                            + " node ports must not any more");
+                    "A kube-apiserver uses the store; stop any older gateways that"
+                            + " do not support the node port bitmap");
         }
         return found;
     }

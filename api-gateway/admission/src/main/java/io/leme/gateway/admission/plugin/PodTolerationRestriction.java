@@ -1,4 +1,4 @@
-package io.leme.gateway.admission.optional;
+package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -21,25 +21,18 @@ import java.util.Optional;
 /// Gives pods the default tolerations of their namespace, and refuses those that it does not allow.
 /// Both are annotations of the namespace. Pods with resource requests also tolerate nodes that are
 /// short of memory.
-public final class PodTolerationRestriction implements AdmissionPlugin {
+public record PodTolerationRestriction(ObjectLookup objects, ClusterTolerations cluster)
+        implements AdmissionPlugin {
     private static final String PREFIX = "scheduler.alpha.kubernetes.io/";
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String MEMORY_PRESSURE = "node.kubernetes.io/memory-pressure";
-
-    private final ObjectLookup objects;
-    private final ClusterTolerations cluster;
 
     /// The tolerations of namespaces without annotations.
     ///
     /// @param allowed empty for all
     public record ClusterTolerations(List<JsonNode> defaults, List<JsonNode> allowed) {
         public static final ClusterTolerations NONE = new ClusterTolerations(List.of(), List.of());
-    }
-
-    public PodTolerationRestriction(ObjectLookup objects, ClusterTolerations cluster) {
-        this.objects = objects;
-        this.cluster = cluster;
     }
 
     @Override
@@ -96,13 +89,13 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
             if (!list.isNull()
                     && !(list.isArray() && list.valueStream().allMatch(JsonNode::isObject))) {
                 throw ApiErrors.unknown(
-                        "the annotation %s%s of the namespace is no list of tolerations"
+                        "the annotation %s%s of the namespace is not a list of tolerations"
                                 .formatted(PREFIX, name));
             }
             return list.valueStream().toList();
         } catch (JsonProcessingException broken) {
             throw ApiErrors.unknown(
-                    "the annotation %s%s of the namespace is no JSON: %s"
+                    "the annotation %s%s of the namespace is not valid JSON: %s"
                             .formatted(PREFIX, name, broken.getOriginalMessage()));
         }
     }

@@ -1,4 +1,4 @@
-package io.leme.gateway.admission.optional;
+package io.leme.gateway.admission.plugin;
 
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
@@ -6,12 +6,7 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.machinery.meta.status.ApiErrors;
 
 /// Refuses all writes in namespaces that do not exist, also updates and deletions.
-public final class NamespaceExists implements AdmissionPlugin {
-    private final ObjectLookup objects;
-
-    public NamespaceExists(ObjectLookup objects) {
-        this.objects = objects;
-    }
+public record NamespaceExists(ObjectLookup objects) implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {

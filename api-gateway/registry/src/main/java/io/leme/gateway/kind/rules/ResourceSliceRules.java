@@ -1,8 +1,7 @@
-package io.leme.gateway.kind.device;
+package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.DomainNameValidation;
 import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
@@ -11,7 +10,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /// Resource slices: the nodes that can use the devices, and the attributes of the devices.
-public final class ResourceSliceRules implements KindRules {
+///
+/// @param clock for the times of taints
+public record ResourceSliceRules(InstantSource clock) implements KindRules {
     private static final List<String> NODES =
             List.of("nodeName", "nodeSelector", "allNodes", "perDeviceNodeSelection");
     private static final String ONE_OF =
@@ -25,13 +26,6 @@ public final class ResourceSliceRules implements KindRules {
                             + ")?(\\+[0-9A-Za-z-]+"
                             + IDENTIFIERS
                             + ")?");
-
-    private final InstantSource clock;
-
-    /// @param clock for the times of taints
-    public ResourceSliceRules(InstantSource clock) {
-        this.clock = clock;
-    }
 
     @Override
     public void defaults(ObjectNode slice) {

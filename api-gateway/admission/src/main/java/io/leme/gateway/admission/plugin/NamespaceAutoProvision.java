@@ -1,4 +1,4 @@
-package io.leme.gateway.admission.optional;
+package io.leme.gateway.admission.plugin;
 
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
@@ -6,15 +6,10 @@ import io.leme.gateway.admission.ObjectLookup;
 import java.util.function.Consumer;
 
 /// Creates the namespace of a new object if there is none.
-public final class NamespaceAutoProvision implements AdmissionPlugin {
-    private final ObjectLookup objects;
-    private final Consumer<String> create;
-
-    /// @param create makes a namespace unless it exists by now
-    public NamespaceAutoProvision(ObjectLookup objects, Consumer<String> create) {
-        this.objects = objects;
-        this.create = create;
-    }
+///
+/// @param create makes a namespace unless it exists by now
+public record NamespaceAutoProvision(ObjectLookup objects, Consumer<String> create)
+        implements AdmissionPlugin {
 
     @Override
     public void mutate(AdmissionRequest request) {

@@ -1,4 +1,4 @@
-package io.leme.gateway.admission.optional;
+package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -6,8 +6,7 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.pod.PodAdmission;
 
-/// Refuses pods that demand a larger area than a node without certain other pods, for example a
-/// whole zone.
+/// Rejects pods whose required anti-affinity has a topology key other than the host name.
 public final class LimitPodHardAntiAffinityTopology implements AdmissionPlugin {
     private static final String HOST = "kubernetes.io/hostname";
 

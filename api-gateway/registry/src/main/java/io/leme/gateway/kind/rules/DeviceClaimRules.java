@@ -1,9 +1,8 @@
-package io.leme.gateway.kind.device;
+package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.LabelSelectorValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.ObjectMeta;

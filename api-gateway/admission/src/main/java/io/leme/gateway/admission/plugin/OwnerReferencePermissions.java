@@ -1,4 +1,4 @@
-package io.leme.gateway.admission.optional;
+package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -20,24 +20,17 @@ import org.jspecify.annotations.Nullable;
 /// collector deletes it with its owners; and lets a reference block the deletion of an owner only
 /// if they may set finalizers on that owner. This is the plugin
 /// `OwnerReferencesPermissionEnforcement` of kube-apiserver.
-public final class OwnerReferencePermissions implements AdmissionPlugin {
+///
+/// @param types finds the type of a kind, if it is served
+public record OwnerReferencePermissions(
+        RequesterPermissions permissions, Function<GroupVersionKind, Optional<OwnerType>> types)
+        implements AdmissionPlugin {
     private static final GroupResource PODS = new GroupResource("", "pods");
     private static final GroupResource EVERYTHING = new GroupResource("*", "*");
     private static final String FINALIZERS = "finalizers";
 
     /// The type of an owner.
     public record OwnerType(GroupResource resource, boolean namespaced) {}
-
-    private final RequesterPermissions permissions;
-    private final Function<GroupVersionKind, Optional<OwnerType>> types;
-
-    /// @param types finds the type of a kind, if it is served
-    public OwnerReferencePermissions(
-            RequesterPermissions permissions,
-            Function<GroupVersionKind, Optional<OwnerType>> types) {
-        this.permissions = permissions;
-        this.types = types;
-    }
 
     @Override
     public void validate(AdmissionRequest request) {

@@ -1,8 +1,7 @@
-package io.leme.gateway.kind.device;
+package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.rules.KindRules;
 import io.leme.machinery.meta.KubernetesTime;
 import java.time.InstantSource;
 

@@ -1,4 +1,4 @@
-package io.leme.gateway.admission.optional;
+package io.leme.gateway.admission.plugin;
 
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
