@@ -116,7 +116,8 @@ record RuleCondition(
                                     ? !value.asText().isEmpty()
                                     : !value.isArray() || !value.isEmpty());
             case PRESENT -> ValidatedField.isPresent(value);
-            case EQUALS -> operand.equals("true") ? value.asBoolean() : value.asText("").equals(operand);
+            case EQUALS ->
+                    operand.equals("true") ? value.asBoolean() : value.asText("").equals(operand);
             case STARTS_WITH -> value.asText("").startsWith(operand);
             case ENDS_WITH -> value.asText("").endsWith(operand);
             case CONTAINS -> value.asText("").contains(operand);

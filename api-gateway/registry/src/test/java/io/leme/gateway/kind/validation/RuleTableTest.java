@@ -28,14 +28,13 @@ class RuleTableTest extends EngineFixture {
     private final Map<String, FieldType> kinds = new HashMap<>();
     private final Set<String> fieldNames = new HashSet<>();
 
+    /// Not reached from a definition, which holds its schemas as any JSON.
+    private final ObjectSchema openApi =
+            schemas.find(new GroupVersionKind("apiextensions.k8s.io", "v1", "JSONSchemaProps"))
+                    .orElseThrow();
+
     RuleTableTest() {
-        // A definition holds its schemas as any JSON.
-        collect(
-                new FieldType.Structure(
-                        schemas.find(
-                                        new GroupVersionKind(
-                                                "apiextensions.k8s.io", "v1", "JSONSchemaProps"))
-                                .orElseThrow()));
+        collect(new FieldType.Structure(openApi));
         for (Resource each : catalog.all()) {
             GroupVersionKind kind = each.definition().kind();
             var type = new FieldType.Structure(schemas.find(kind).orElseThrow());
@@ -148,7 +147,8 @@ class RuleTableTest extends EngineFixture {
             type =
                     switch (type) {
                         case FieldType.Structure(ObjectSchema schema) -> {
-                            FieldSchema field = schema.field(step.name());
+                            boolean items = schema.name().endsWith("JSONSchemaPropsOrArray");
+                            FieldSchema field = (items ? openApi : schema).field(step.name());
                             yield field == null ? null : field.type();
                         }
                         case FieldType.ListOf(FieldType element) ->
