@@ -4,8 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.plugin.LimitRanger;
+import io.leme.gateway.cel.DeviceSelectors;
+import io.leme.gateway.flow.FlowControl;
+import io.leme.gateway.history.HistoryGroup;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.validation.ValidatedField;
+import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.storage.ObjectStore;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.paths.PathLiterals.Use;
 import io.leme.machinery.meta.ObjectMeta;
@@ -38,6 +46,14 @@ final class PathLiteralsTest {
                 List.of(
                         ObjectMeta.class,
                         BuiltInKinds.class,
+                        HttpUrl.class,
+                        ObjectStore.class,
+                        ResourceCatalog.class,
+                        DeviceSelectors.class,
+                        LimitRanger.class,
+                        FlowControl.class,
+                        GatewayServer.class,
+                        HistoryGroup.class,
                         SimulationSettings.class,
                         LemeMain.class)) {
             classes.addAll(moduleOf(member));
