@@ -15,6 +15,7 @@
   <allow pkg="org.slf4j"/>
 
   <subpackage name="jwt">
+    <allow pkg="io.leme.common.digest"/>
     <allow pkg="com.nimbusds.jose"/>
     <allow pkg="javax.crypto"/>
     <allow pkg="com.fasterxml.jackson"/>

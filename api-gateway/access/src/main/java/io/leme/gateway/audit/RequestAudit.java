@@ -16,6 +16,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.StatusReason;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -284,5 +285,37 @@ public final class RequestAudit {
                         outcome,
                         bodies,
                         annotations.toMap()));
+    }
+
+    /// Collects bytes, and fails with an `IOException` when they exceed a limit.
+    private static final class LimitedOutput extends OutputStream {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final long maxBytes;
+
+        LimitedOutput(long maxBytes) {
+            this.maxBytes = maxBytes;
+        }
+
+        @Override
+        public void write(int next) throws IOException {
+            requireRoom(1);
+            bytes.write(next);
+        }
+
+        @Override
+        public void write(byte[] more, int offset, int length) throws IOException {
+            requireRoom(length);
+            bytes.write(more, offset, length);
+        }
+
+        private void requireRoom(int length) throws IOException {
+            if (length > maxBytes - bytes.size()) {
+                throw new IOException("more than " + maxBytes + " bytes");
+            }
+        }
+
+        byte[] toByteArray() {
+            return bytes.toByteArray();
+        }
     }
 }

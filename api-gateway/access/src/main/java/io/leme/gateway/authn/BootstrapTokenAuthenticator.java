@@ -20,24 +20,15 @@ import java.util.regex.Pattern;
 /// secret `bootstrap-token-ID` of the namespace `kube-system`, which `kubeadm token create` writes.
 ///
 /// Threads: any.
-public final class BootstrapTokenAuthenticator implements Authenticator {
+///
+/// @param scope has the names of the gateway as an audience, for which alone the tokens are
+public record BootstrapTokenAuthenticator(
+        TokenObjects objects, TokenScope scope, InstantSource clock) implements Authenticator {
     private static final Pattern TOKEN = Pattern.compile("([a-z0-9]{6})\\.([a-z0-9]{16})");
     private static final Pattern GROUP =
             Pattern.compile("system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]");
     private static final String TYPE = "bootstrap.kubernetes.io/token";
     private static final String EXPIRATION = "expiration";
-
-    private final TokenObjects objects;
-    private final TokenScope scope;
-    private final InstantSource clock;
-
-    /// @param scope has the names of the gateway as an audience, for which alone the tokens are
-    public BootstrapTokenAuthenticator(
-            TokenObjects objects, TokenScope scope, InstantSource clock) {
-        this.objects = objects;
-        this.scope = scope;
-        this.clock = clock;
-    }
 
     @Override
     public AuthenticationResult authenticate(Credentials credentials) {

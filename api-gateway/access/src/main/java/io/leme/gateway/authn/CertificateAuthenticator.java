@@ -1,15 +1,14 @@
 package io.leme.gateway.authn;
 
+import io.leme.common.digest.Digests;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.CertificateSubject;
 import io.leme.machinery.pki.ClientAuthorities;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -90,8 +89,7 @@ public final class CertificateAuthenticator implements Authenticator {
             return new AuthenticationResult.Refused(
                     "the certificate has several UIDs, or an empty one");
         }
-        byte[] digest = MessageDigest.getInstance("SHA-256").digest(own.getEncoded());
-        var credential = List.of("X509SHA256=" + HexFormat.of().formatHex(digest));
+        var credential = List.of("X509SHA256=" + Digests.sha256Hex(own.getEncoded()));
         String uid = uids.isEmpty() ? "" : uids.getFirst();
         return new AuthenticationResult.Known(
                 User.authenticated(subject.commonName(), uid, subject.organizations())

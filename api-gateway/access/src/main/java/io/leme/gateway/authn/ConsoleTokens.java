@@ -1,5 +1,6 @@
 package io.leme.gateway.authn;
 
+import io.leme.common.digest.Digests;
 import io.leme.machinery.meta.User;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -33,6 +34,8 @@ public final class ConsoleTokens {
 
     private final InstantSource clock;
     private final SecureRandom random;
+
+    // Keyed by digests, so that no token stays in memory.
     private final SequencedMap<String, Grant> links = new LinkedHashMap<>();
     private final SequencedMap<String, Grant> sessions = new LinkedHashMap<>();
 
@@ -67,20 +70,20 @@ public final class ConsoleTokens {
 
     /// The user of a valid link or session. It does not use a link up.
     public synchronized Optional<User> holder(String token) {
-        String digest = TokenDigest.of(token);
+        String digest = Digests.sha256Hex(token);
         return valid(links.get(digest)).or(() -> valid(sessions.get(digest)));
     }
 
     /// Uses a link up; empty if it is unknown, used or expired.
     public synchronized Optional<Session> signIn(String linkToken) {
         Instant expires = clock.instant().plus(SESSION_LIFETIME);
-        return valid(links.remove(TokenDigest.of(linkToken)))
+        return valid(links.remove(Digests.sha256Hex(linkToken)))
                 .map(user -> user.with(Map.of(SESSION_KEY, List.of("true"))))
                 .map(user -> new Session(issue(sessions, new Grant(user, expires)), user, expires));
     }
 
     public synchronized void signOut(String sessionToken) {
-        sessions.remove(TokenDigest.of(sessionToken));
+        sessions.remove(Digests.sha256Hex(sessionToken));
     }
 
     /// Accepts the tokens of sessions. No token of the console reaches `others`, which may include
@@ -93,7 +96,7 @@ public final class ConsoleTokens {
     }
 
     private synchronized AuthenticationResult authenticate(String token) {
-        return valid(sessions.get(TokenDigest.of(token)))
+        return valid(sessions.get(Digests.sha256Hex(token)))
                 .<AuthenticationResult>map(AuthenticationResult.Known::new)
                 .orElse(AuthenticationResult.INVALID_TOKEN);
     }
@@ -111,7 +114,7 @@ public final class ConsoleTokens {
         byte[] secret = new byte[RANDOM_BYTES];
         random.nextBytes(secret);
         String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
-        table.put(TokenDigest.of(token), grant);
+        table.put(Digests.sha256Hex(token), grant);
         return token;
     }
 }

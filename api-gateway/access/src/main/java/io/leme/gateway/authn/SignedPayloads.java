@@ -1,6 +1,7 @@
 package io.leme.gateway.authn;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.common.digest.Digests;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -28,7 +29,7 @@ public final class SignedPayloads {
 
     /// The payload of a token with a valid signature; empty if the signature is to be verified.
     public Optional<JsonNode> find(String token) {
-        return Optional.ofNullable(verified.get(TokenDigest.of(token)))
+        return Optional.ofNullable(verified.get(Digests.sha256Hex(token)))
                 .filter(known -> clock.instant().isBefore(known.until()))
                 .map(Verified::payload);
     }
@@ -38,6 +39,7 @@ public final class SignedPayloads {
             verified.clear();
         }
         verified.put(
-                TokenDigest.of(token), new Verified(payload, clock.instant().plus(CACHE_DURATION)));
+                Digests.sha256Hex(token),
+                new Verified(payload, clock.instant().plus(CACHE_DURATION)));
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.gateway.authn;
 
+import io.leme.common.digest.Digests;
 import io.leme.machinery.meta.User;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +72,7 @@ public final class TokenFileAuthenticator implements Authenticator {
             if (!complete) {
                 throw new IllegalArgumentException(place + " is not: token,user,uid,\"groups\"");
             }
-            if (users.put(TokenDigest.of(fields.get(0)), user(fields)) != null) {
+            if (users.put(Digests.sha256Hex(fields.get(0)), user(fields)) != null) {
                 throw new IllegalArgumentException(place + " repeats the token of another line");
             }
         }
@@ -84,7 +85,7 @@ public final class TokenFileAuthenticator implements Authenticator {
         if (credentials.bearerToken().isEmpty() || audiences.isEmpty()) {
             return new AuthenticationResult.Absent();
         }
-        User user = userByDigest.get(TokenDigest.of(credentials.bearerToken().get()));
+        User user = userByDigest.get(Digests.sha256Hex(credentials.bearerToken().get()));
         return user == null
                 ? AuthenticationResult.INVALID_TOKEN
                 : new AuthenticationResult.Known(user, audiences);

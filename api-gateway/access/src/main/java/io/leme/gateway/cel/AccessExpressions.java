@@ -69,11 +69,8 @@ public final class AccessExpressions {
             }
             CelRuntime.Program program = language.createProgram(tree);
             return value -> evaluate(text, program, value);
-        } catch (CelValidationException wrong) {
-            throw new EvaluationException(
-                    "compilation failed: " + CelLanguage.problem(language, text, wrong));
-        } catch (CelEvaluationException wrong) {
-            throw new EvaluationException("compilation failed: " + wrong.getMessage());
+        } catch (CelValidationException | CelEvaluationException wrong) {
+            throw CelLanguage.compileError(language, text, wrong);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.cel.common.CelValidationException;
 import dev.cel.extensions.CelExtensions;
 import dev.cel.extensions.CelListsExtensions;
 import dev.cel.parser.CelStandardMacro;
+import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.cel.library.FunctionLibrary;
 import java.util.EnumSet;
 import java.util.regex.Pattern;
@@ -45,6 +46,14 @@ public final class CelLanguage {
         return language.parse(expression).hasError()
                 ? POSITION.matcher(text).replaceAll("$1Syntax error: ")
                 : text;
+    }
+
+    static EvaluationException compileError(Cel language, String expression, Exception wrong) {
+        String why =
+                wrong instanceof CelValidationException invalid
+                        ? problem(language, expression, invalid)
+                        : wrong.getMessage();
+        return new EvaluationException("compilation failed: " + why);
     }
 
     /// The language without variables.

@@ -2,7 +2,7 @@ package io.leme.gateway.cel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.cel.ExpressionCompiler.UnusableExpressionException;
+import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.cel.schema.RuleSchema;
 import io.leme.machinery.codec.JsonEquality;
 import io.leme.machinery.meta.status.ErrorLimits;
@@ -53,7 +53,7 @@ public final class CelValidator {
         for (JsonNode each : schema.rules()) {
             try {
                 rules.add(CompiledRule.compile(schema, ValidationRule.of(each)));
-            } catch (UnusableExpressionException wrong) {
+            } catch (EvaluationException wrong) {
                 unusable.add("rule compile error: " + wrong.getMessage());
             }
         }

@@ -3,8 +3,8 @@ package io.leme.gateway.cel;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
+import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.cel.ExpressionCompiler.Expression;
-import io.leme.gateway.cel.ExpressionCompiler.UnusableExpressionException;
 import io.leme.gateway.cel.library.EvaluationErrorText;
 import io.leme.gateway.cel.schema.JsonToCelValue;
 import io.leme.gateway.cel.schema.RuleSchema;
@@ -29,9 +29,9 @@ record CompiledRule(
         Optional<Expression> message) {
     private static final int MAX_MESSAGE_BYTES = 5 * 1024;
 
-    /// @throws UnusableExpressionException if an expression does not compile against the schema
+    /// @throws EvaluationException if an expression does not compile against the schema
     static CompiledRule compile(RuleSchema schema, ValidationRule source)
-            throws UnusableExpressionException {
+            throws EvaluationException {
         ExpressionCompiler compiler = new ExpressionCompiler(schema, source.optionalOldSelf());
         Expression condition = compiler.compile(source.rule(), SimpleType.BOOL);
         Optional<Expression> message = Optional.empty();
@@ -40,8 +40,8 @@ record CompiledRule(
                 message =
                         Optional.of(
                                 compiler.compile(source.messageExpression(), SimpleType.STRING));
-            } catch (UnusableExpressionException wrong) {
-                throw new UnusableExpressionException("messageExpression " + wrong.getMessage());
+            } catch (EvaluationException wrong) {
+                throw new EvaluationException("messageExpression " + wrong.getMessage());
             }
         }
         return new CompiledRule(source, schema, condition, message);

@@ -3,7 +3,7 @@ package io.leme.gateway.cel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
-import io.leme.gateway.cel.ExpressionCompiler.UnusableExpressionException;
+import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.cel.cost.TotalRuleCost;
 import io.leme.gateway.cel.schema.RuleSchema;
 import io.leme.gateway.cel.schema.SchemaSizes;
@@ -60,10 +60,7 @@ public final class DefinitionRuleValidation {
         }
         for (int i = 0; i < fields.size(); i++) {
             String field = fields.get(i).path("jsonPath").asText("");
-            RuleSchema found = RuleSchema.ofObject(openApi);
-            for (String name : RulePath.parse(field).orElse(List.of(""))) {
-                found = found.child(name);
-            }
+            RuleSchema found = at(RuleSchema.ofObject(openApi), field);
             boolean isMetadata = field.startsWith(".metadata");
             boolean isPlain =
                     switch (found.shape()) {
@@ -137,12 +134,10 @@ public final class DefinitionRuleValidation {
         try {
             Pattern.compile(pattern);
         } catch (PatternSyntaxException wrong) {
-            errors.add(
-                    FieldError.invalid(
-                            path,
-                            pattern,
-                            "must be a valid regular expression, but isn't: "
-                                    + wrong.getMessage()));
+            invalid(
+                    path,
+                    pattern,
+                    "must be a valid regular expression, but isn't: " + wrong.getMessage());
         }
     }
 
@@ -158,15 +153,16 @@ public final class DefinitionRuleValidation {
                     FieldError.notSupported(
                             path + ".reason", rule.reason(), ValidationRule.REASONS));
         }
-        fieldPath(path + ".fieldPath", schema, rule.fieldPath());
+        String field = rule.fieldPath();
+        if (!field.isEmpty() && at(schema, field).node().isMissingNode()) {
+            invalid(path + ".fieldPath", field, "fieldPath must be a valid path: no such field");
+        }
         try {
             CompiledRule compiled = CompiledRule.compile(schema, rule);
             transition(path, compiled, entry, context.uncorrelated());
             cost(path, compiled, context.times(schema));
-        } catch (UnusableExpressionException wrong) {
-            errors.add(
-                    FieldError.invalid(
-                            path + ".rule", rule.rule(), String.valueOf(wrong.getMessage())));
+        } catch (EvaluationException wrong) {
+            invalid(path + ".rule", rule.rule(), String.valueOf(wrong.getMessage()));
         }
     }
 
@@ -181,11 +177,7 @@ public final class DefinitionRuleValidation {
 
     private void message(String path, ValidationRule rule) {
         if (rule.message().indexOf('\n') >= 0) {
-            errors.add(
-                    FieldError.invalid(
-                            path + ".message",
-                            rule.message(),
-                            "message must not contain line breaks"));
+            invalid(path + ".message", rule.message(), "message must not contain line breaks");
         }
         if (rule.message().length() > MAX_MESSAGE_CHARACTERS) {
             errors.add(FieldError.tooLong(path + ".message", MAX_MESSAGE_CHARACTERS));
@@ -198,38 +190,33 @@ public final class DefinitionRuleValidation {
         }
     }
 
-    private void fieldPath(String path, RuleSchema schema, String fieldPath) {
-        if (fieldPath.isEmpty()) {
-            return;
-        }
+    private static RuleSchema at(RuleSchema schema, String fieldPath) {
         RuleSchema found = schema;
         for (String name : RulePath.parse(fieldPath).orElse(List.of(""))) {
             found = found.child(name);
         }
-        if (found.node().isMissingNode()) {
-            errors.add(
-                    FieldError.invalid(
-                            path, fieldPath, "fieldPath must be a valid path: no such field"));
-        }
+        return found;
     }
 
     private void transition(
             String path, CompiledRule rule, JsonNode entry, Optional<String> uncorrelated) {
         if (rule.isTransition() && uncorrelated.isPresent()) {
-            errors.add(
-                    FieldError.invalid(
-                            path + ".rule",
-                            rule.source().rule(),
-                            "oldSelf cannot be used on the uncorrelatable portion of the schema"
-                                    + " within "
-                                    + uncorrelated.get()));
+            invalid(
+                    path + ".rule",
+                    rule.source().rule(),
+                    "oldSelf cannot be used on the uncorrelatable portion of the schema"
+                            + " within "
+                            + uncorrelated.get());
         }
         if (!rule.isTransition() && entry.has(ValidationRule.OPTIONAL_OLD_SELF)) {
-            errors.add(
-                    FieldError.invalid(
-                            path + "." + ValidationRule.OPTIONAL_OLD_SELF,
-                            rule.source().optionalOldSelf(),
-                            "may not be set if oldSelf is not used in rule"));
+            invalid(
+                    path + "." + ValidationRule.OPTIONAL_OLD_SELF,
+                    rule.source().optionalOldSelf(),
+                    "may not be set if oldSelf is not used in rule");
         }
+    }
+
+    private void invalid(String path, Object value, String why) {
+        errors.add(FieldError.invalid(path, value, why));
     }
 }

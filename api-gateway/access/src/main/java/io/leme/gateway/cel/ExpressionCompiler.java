@@ -8,6 +8,7 @@ import dev.cel.common.types.OptionalType;
 import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
+import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.cel.cost.CostEstimator;
 import io.leme.gateway.cel.schema.RuleSchema;
 import io.leme.gateway.cel.schema.SchemaTypes;
@@ -42,13 +43,13 @@ final class ExpressionCompiler {
             CelRuntime.Program program, boolean usesOldSelf, boolean usesOnlyModulo, long cost) {}
 
     /// @param result the required type
-    /// @throws UnusableExpressionException if the expression does not compile or has another type
-    Expression compile(String text, CelType result) throws UnusableExpressionException {
+    /// @throws EvaluationException if the expression does not compile or has another type
+    Expression compile(String text, CelType result) throws EvaluationException {
         try {
             CelAbstractSyntaxTree tree = language.compile(text).getAst();
             CelType type = tree.getResultType();
             if (!type.equals(result) && !type.equals(SimpleType.DYN)) {
-                throw new UnusableExpressionException("must evaluate to a " + result.name());
+                throw new EvaluationException("must evaluate to a " + result.name());
             }
             boolean usesOldSelf =
                     tree.getReferenceMap().values().stream()
@@ -58,11 +59,8 @@ final class ExpressionCompiler {
                     usesOldSelf,
                     calls(tree, "modulo_") && !calls(tree, "divide_"),
                     CostEstimator.estimate(tree, schema));
-        } catch (CelValidationException wrong) {
-            throw new UnusableExpressionException(
-                    "compilation failed: " + CelLanguage.problem(language, text, wrong));
-        } catch (CelEvaluationException wrong) {
-            throw new UnusableExpressionException("compilation failed: " + wrong.getMessage());
+        } catch (CelValidationException | CelEvaluationException wrong) {
+            throw CelLanguage.compileError(language, text, wrong);
         }
     }
 
@@ -70,14 +68,5 @@ final class ExpressionCompiler {
         return tree.getReferenceMap().values().stream()
                 .flatMap(each -> each.overloadIds().stream())
                 .anyMatch(each -> each.startsWith(overload));
-    }
-
-    /// An expression does not compile against its schema.
-    static final class UnusableExpressionException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        UnusableExpressionException(String message) {
-            super(message, null, false, false);
-        }
     }
 }

@@ -72,11 +72,8 @@ public final class RequestExpressions implements AdmissionExpressions {
                 case TEXT_OR_NULL -> asText(compile(language, text, type));
                 case BOOLEAN, TEXT, ANY -> compile(language, text, type);
             };
-        } catch (CelValidationException wrong) {
-            throw new EvaluationException(
-                    "compilation failed: " + CelLanguage.problem(language, text, wrong));
-        } catch (CelEvaluationException wrong) {
-            throw new EvaluationException("compilation failed: " + wrong.getMessage());
+        } catch (CelValidationException | CelEvaluationException wrong) {
+            throw CelLanguage.compileError(language, text, wrong);
         }
     }
 
@@ -160,18 +157,7 @@ public final class RequestExpressions implements AdmissionExpressions {
         private static void addRequestResource(Map<String, Object> variables) {
             if (variables.get(AUTHORIZER) instanceof PermissionCheck.OfUser user
                     && variables.get("request") instanceof JsonNode request) {
-                JsonNode resource = request.path("requestResource");
-                variables.put(
-                        REQUEST_RESOURCE,
-                        AuthorizerFunctions.requestResource(
-                                user,
-                                new PermissionCheck.ResourceAccess(
-                                        "",
-                                        resource.path("group").asText(""),
-                                        resource.path("resource").asText(""),
-                                        request.path("requestSubResource").asText(""),
-                                        request.path("namespace").asText(""),
-                                        request.path("name").asText(""))));
+                variables.put(REQUEST_RESOURCE, AuthorizerFunctions.requestResource(user, request));
             }
         }
     }

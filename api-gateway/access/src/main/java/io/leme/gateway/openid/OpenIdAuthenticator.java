@@ -9,6 +9,7 @@ import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenClaims;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authn.TokenSignatures;
+import io.leme.gateway.openid.IssuerKeys.IssuerDocuments;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.cel.common.types.SimpleType;
+import io.leme.gateway.admission.AdmissionExpressions;
 import io.leme.gateway.cel.schema.RuleSchema;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,7 +147,7 @@ class CostEstimatorTest {
     }
 
     private static long cost(String schema, String rule)
-            throws IOException, ExpressionCompiler.UnusableExpressionException {
+            throws IOException, AdmissionExpressions.EvaluationException {
         RuleSchema self = RuleSchema.of(new ObjectMapper(new YAMLFactory()).readTree(schema));
         return new ExpressionCompiler(self, false).compile(rule, SimpleType.BOOL).cost();
     }

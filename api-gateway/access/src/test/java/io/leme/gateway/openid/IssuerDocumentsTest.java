@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.leme.common.tls.Identity;
+import io.leme.gateway.openid.IssuerKeys.IssuerDocuments;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PemFiles;

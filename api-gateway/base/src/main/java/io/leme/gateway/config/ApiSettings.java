@@ -37,38 +37,17 @@ public record ApiSettings(
 
     /// The settings of a gateway that is told nothing else.
     public static final ApiSettings STANDARD =
-            new ApiSettings(
-                    Optional.empty(),
-                    ServiceSettings.STANDARD,
-                    AuthorizationSettings.ByFlags.STANDARD,
-                    AnonymousAccess.HEALTH_AND_VERSION,
-                    AdmissionSettings.STANDARD,
-                    ReleaseSettings.STANDARD,
-                    new TokenNames(List.of(), List.of(), Optional.empty(), Optional.empty()),
-                    false,
-                    IdentityProviders.NONE,
-                    ServiceRouting.CLUSTER_IP,
-                    DEFAULT_MAX_RULE_AGE,
-                    Activity.STANDARD);
+            defaults(AuthorizationSettings.ByFlags.STANDARD, false, ServiceRouting.CLUSTER_IP);
 
     /// The settings of `leme up`, whose callers without credentials are `system:anonymous` and
     /// whose nodes may join by bootstrap tokens, as in clusters that kubeadm creates.
     ///
     /// @param simulated whether its kubelets are mostly simulated
     public static ApiSettings ofCluster(boolean simulated, ServiceRouting routing) {
-        return new ApiSettings(
-                STANDARD.advertisedAddress,
-                STANDARD.services,
+        return defaults(
                 simulated ? new AuthorizationSettings.OfSimulation() : STANDARD.authorization,
-                AnonymousAccess.BY_ROLES,
-                STANDARD.admission,
-                STANDARD.release,
-                STANDARD.tokens,
                 true,
-                STANDARD.providers,
-                routing,
-                STANDARD.maxRuleAge,
-                STANDARD.activity);
+                routing);
     }
 
     /// The same settings for another release, or with less activity.
@@ -91,19 +70,25 @@ public record ApiSettings(
     /// The settings for the backup of a cluster. Its bootstrap tokens and its roles for anonymous
     /// callers let nobody in, because they were not made for this server.
     public static ApiSettings ofBackup(ServiceRouting routing) {
+        return defaults(STANDARD.authorization, false, routing);
+    }
+
+    /// @param joinable whether bootstrap tokens and the roles of anonymous callers apply
+    private static ApiSettings defaults(
+            AuthorizationSettings authorization, boolean joinable, ServiceRouting routing) {
         return new ApiSettings(
-                STANDARD.advertisedAddress,
-                STANDARD.services,
-                STANDARD.authorization,
-                STANDARD.anonymous,
-                STANDARD.admission,
-                STANDARD.release,
-                STANDARD.tokens,
-                false,
-                STANDARD.providers,
+                Optional.empty(),
+                ServiceSettings.STANDARD,
+                authorization,
+                joinable ? AnonymousAccess.BY_ROLES : AnonymousAccess.HEALTH_AND_VERSION,
+                AdmissionSettings.STANDARD,
+                ReleaseSettings.STANDARD,
+                new TokenNames(List.of(), List.of(), Optional.empty(), Optional.empty()),
+                joinable,
+                IdentityProviders.NONE,
                 routing,
-                STANDARD.maxRuleAge,
-                STANDARD.activity);
+                DEFAULT_MAX_RULE_AGE,
+                Activity.STANDARD);
     }
 
     /// The names in service account tokens.

@@ -3,6 +3,7 @@ package io.leme.gateway.config;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The controllers of kube-controller-manager that the gateway runs itself unless `--controllers`
 /// excludes them, with their current names and their aliases there.
@@ -55,11 +56,7 @@ public enum BuiltInController {
 
     private static boolean isKnown(String word) {
         String name = word.startsWith("-") ? word.substring(1) : word;
-        for (BuiltInController each : values()) {
-            if (name.equals(each.longName) || name.equals(each.alias)) {
-                return true;
-            }
-        }
-        return false;
+        return Stream.of(values())
+                .anyMatch(each -> name.equals(each.longName) || name.equals(each.alias));
     }
 }

@@ -1,13 +1,11 @@
 package io.leme.gateway.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.common.digest.Digests;
 import io.leme.machinery.codec.JsonText;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 
@@ -33,7 +31,7 @@ public final class ReviewCache {
     }
 
     public Optional<JsonNode> find(JsonNode spec) {
-        String key = digest(spec);
+        String key = Digests.sha256Hex(JsonText.compact(spec));
         synchronized (this) {
             CachedStatus known = answers.get(key);
             if (known == null || !clock.instant().isBefore(known.until())) {
@@ -49,7 +47,7 @@ public final class ReviewCache {
         if (!ttl.isPositive()) {
             return;
         }
-        String key = digest(spec);
+        String key = Digests.sha256Hex(JsonText.compact(spec));
         int size = ENTRY_BYTES + JsonText.compact(status).length;
         synchronized (this) {
             CachedStatus before =
@@ -58,15 +56,6 @@ public final class ReviewCache {
             while (bytes > MAX_BYTES) {
                 bytes -= answers.sequencedValues().removeFirst().bytes();
             }
-        }
-    }
-
-    private static String digest(JsonNode spec) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(JsonText.compact(spec)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 }

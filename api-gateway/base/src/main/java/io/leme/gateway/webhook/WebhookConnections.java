@@ -6,10 +6,8 @@ import io.leme.gateway.outbound.OutboundClient;
 /// What the webhooks that objects configure have in common: connections, services and credentials.
 ///
 /// Thread-safe.
-public final class WebhookConnections {
-    private final OutboundClient client = new OutboundClient();
-    private final ServiceResolver services;
-    private final WebhookCredentials credentials;
+public record WebhookConnections(
+        OutboundClient client, ServiceResolver services, WebhookCredentials credentials) {
 
     /// For webhooks that get no credentials.
     public WebhookConnections(ServiceResolver services) {
@@ -17,8 +15,7 @@ public final class WebhookConnections {
     }
 
     public WebhookConnections(ServiceResolver services, WebhookCredentials credentials) {
-        this.services = services;
-        this.credentials = credentials;
+        this(new OutboundClient(), services, credentials);
     }
 
     /// The credentials for a URL. They are sent over TLS only.
@@ -26,13 +23,5 @@ public final class WebhookConnections {
         return url.isSecure()
                 ? credentials.of(url.bracketedHost(), url.port())
                 : WebhookUser.ANONYMOUS;
-    }
-
-    ServiceResolver services() {
-        return services;
-    }
-
-    OutboundClient client() {
-        return client;
     }
 }

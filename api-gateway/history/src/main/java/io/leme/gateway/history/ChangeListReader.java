@@ -13,9 +13,15 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.TimeSlice;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one page of a list of changes, newest first. The page ends when it is full, or when the
@@ -154,5 +160,46 @@ final class ChangeListReader {
         RequestMemory.charge(item.jsonLength());
         responseBytes += item.jsonLength();
         items.add(item);
+    }
+
+    /// The continue token of a list of changes. It has no key, and grants nothing: each page is
+    /// authorized like the first.
+    ///
+    /// @param until the newest revision of the list
+    /// @param start the first position of the next page
+    private record ChangeToken(long until, Position start) {
+        private static final Pattern FORM =
+                Pattern.compile("changes:([1-9][0-9]{0,17}):([0-9]{1,18}):([0-9]{1,10})");
+
+        /// @throws ApiException BadRequest
+        static ChangeToken parse(String text) {
+            try {
+                Matcher parts =
+                        FORM.matcher(
+                                new String(
+                                        Base64.getUrlDecoder().decode(text),
+                                        StandardCharsets.US_ASCII));
+                if (!parts.matches()) {
+                    throw invalid();
+                }
+                return new ChangeToken(
+                        Long.parseLong(parts.group(1)),
+                        new Position(
+                                Long.parseLong(parts.group(2)), Integer.parseInt(parts.group(3))));
+            } catch (IllegalArgumentException _) {
+                throw invalid();
+            }
+        }
+
+        private static ApiException invalid() {
+            return ApiErrors.badRequest("invalid continue token: it is not from a list of changes");
+        }
+
+        String encode() {
+            String text = "changes:" + until + ":" + start.revision() + ":" + start.subRevision();
+            return Base64.getUrlEncoder()
+                    .withoutPadding()
+                    .encodeToString(text.getBytes(StandardCharsets.US_ASCII));
+        }
     }
 }

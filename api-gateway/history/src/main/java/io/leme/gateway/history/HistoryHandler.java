@@ -9,18 +9,11 @@ import io.leme.gateway.http.request.RequestInfo;
 import java.time.InstantSource;
 
 /// Prepares the requests for the group, and hands all others on.
-public final class HistoryHandler implements Handler {
-    private final HistorySources sources;
-    private final InstantSource clock;
-    private final Handler routes;
-
-    /// @param clock of the timestamps in objects
-    /// @param routes the end of the handler chain
-    public HistoryHandler(HistorySources sources, InstantSource clock, Handler routes) {
-        this.sources = sources;
-        this.clock = clock;
-        this.routes = routes;
-    }
+///
+/// @param clock of the timestamps in objects
+/// @param routes the end of the handler chain
+public record HistoryHandler(HistorySources sources, InstantSource clock, Handler routes)
+        implements Handler {
 
     @Override
     public Reply handle(Exchange exchange) {

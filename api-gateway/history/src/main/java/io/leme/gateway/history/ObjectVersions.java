@@ -3,6 +3,7 @@ package io.leme.gateway.history;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.watch.WatchEvent;
+import io.leme.gateway.history.RegistryKeys.ObjectKey;
 import io.leme.gateway.history.diff.DiffLimits;
 import io.leme.gateway.history.diff.Differences;
 import io.leme.gateway.history.diff.Heartbeats;

@@ -108,4 +108,9 @@ final class RegistryKeys {
                         new NamespacedName(
                                 parts.size() == 2 ? parts.getFirst() : "", parts.getLast()));
     }
+
+    /// The key of an object.
+    ///
+    /// @param served false for a custom kind that is gone
+    record ObjectKey(String key, GroupResource resource, NamespacedName name, boolean served) {}
 }

@@ -3,6 +3,7 @@ package io.leme.gateway.history;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.gateway.authz.Action;
+import io.leme.gateway.history.RegistryKeys.ObjectKey;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiErrors;

@@ -53,10 +53,10 @@ public final class CertificateRequest {
         PemDecoder.Decoded block =
                 new PemDecoder(field)
                         .next()
-                        .filter(first -> first.label.equals(LABEL))
+                        .filter(first -> first.label().equals(LABEL))
                         .orElseThrow(() -> new PkiException("PEM block type must be " + LABEL));
         try {
-            return new CertificateRequest(block.der);
+            return new CertificateRequest(block.der());
         } catch (CertificateParsingException e) {
             throw new PkiException(String.valueOf(e.getMessage()), e);
         }

@@ -46,12 +46,12 @@ public final class IssuedCertificates {
 
     private static List<Der> certificates(Decoded block) throws CertificateParsingException {
         require(
-                block.label.equals("CERTIFICATE"),
-                "only CERTIFICATE PEM blocks are allowed, found \"" + block.label + '"');
-        require(!block.hasHeaders, "no PEM block headers are permitted");
-        require(block.der.length > 0, "found CERTIFICATE PEM block containing 0 certificates");
+                block.label().equals("CERTIFICATE"),
+                "only CERTIFICATE PEM blocks are allowed, found \"" + block.label() + '"');
+        require(!block.hasHeaders(), "no PEM block headers are permitted");
+        require(block.der().length > 0, "found CERTIFICATE PEM block containing 0 certificates");
         try {
-            return Der.of(block.der).rest(Der.SEQUENCE);
+            return Der.of(block.der()).rest(Der.SEQUENCE);
         } catch (CertificateParsingException malformed) {
             throw new CertificateParsingException("x509: malformed certificate", malformed);
         }

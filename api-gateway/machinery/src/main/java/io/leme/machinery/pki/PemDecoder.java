@@ -27,17 +27,8 @@ final class PemDecoder {
     private int position;
 
     /// A block, without the values of its headers.
-    static final class Decoded {
-        final String label;
-        final boolean hasHeaders;
-        final byte[] der;
-
-        private Decoded(String label, boolean hasHeaders, byte[] der) {
-            this.label = label;
-            this.hasHeaders = hasHeaders;
-            this.der = der;
-        }
-    }
+    @SuppressWarnings("ArrayRecordComponent") // Blocks are never compared.
+    record Decoded(String label, boolean hasHeaders, byte[] der) {}
 
     /// @param field PEM in base64, as in the JSON of an object; if it is not, there is no block
     PemDecoder(String field) {

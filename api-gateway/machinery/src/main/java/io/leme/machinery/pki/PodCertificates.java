@@ -94,12 +94,12 @@ public final class PodCertificates {
     }
 
     private static ParsedCertificate certificate(PemDecoder.Decoded block, String role) {
-        if (!block.label.equals("CERTIFICATE")) {
+        if (!block.label().equals("CERTIFICATE")) {
             throw new PkiException(
                     "issued certificate chain must consist entirely of CERTIFICATE PEM blocks");
         }
         try {
-            return new ParsedCertificate(block.der);
+            return new ParsedCertificate(block.der());
         } catch (CertificateParsingException malformed) {
             throw new PkiException(role + " certificate does not parse as valid X.509", malformed);
         }

@@ -21,7 +21,7 @@ public final class TrustAnchors {
         for (int i = 0; i < blocks.size(); i++) {
             String index = Integer.toString(i);
             problem(blocks.get(i)).ifPresent(why -> problems.add("entry " + index + " " + why));
-            places.computeIfAbsent(ByteBuffer.wrap(blocks.get(i).der), _ -> new ArrayList<>())
+            places.computeIfAbsent(ByteBuffer.wrap(blocks.get(i).der()), _ -> new ArrayList<>())
                     .add(index);
         }
         if (blocks.isEmpty()) {
@@ -38,14 +38,14 @@ public final class TrustAnchors {
     }
 
     private static Optional<String> problem(PemDecoder.Decoded block) {
-        if (!block.label.equals("CERTIFICATE")) {
-            return Optional.of("has bad block type: " + block.label);
+        if (!block.label().equals("CERTIFICATE")) {
+            return Optional.of("has bad block type: " + block.label());
         }
-        if (block.hasHeaders) {
+        if (block.hasHeaders()) {
             return Optional.of("has PEM block headers");
         }
         try {
-            return new ParsedCertificate(block.der).isAuthority()
+            return new ParsedCertificate(block.der()).isAuthority()
                     ? Optional.empty()
                     : Optional.of("does not have the CA bit set");
         } catch (CertificateParsingException _) {

@@ -1,12 +1,43 @@
 package io.leme.gateway.controller;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.registry.Resource;
+import io.leme.machinery.codec.patch.ObjectPatch;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.function.Consumer;
 
-/// How the controllers write whose work kube-controller-manager does in a full cluster.
+/// Write operations that the built-in controllers share.
 public final class ControllerWrites {
-    /// With its name as the field manager, because tools ignore changes by that name.
+    /// Has the field manager of kube-controller-manager, because tools ignore changes by that name.
     public static final WriteOptions OPTIONS =
             WriteOptions.DEFAULT.managedBy("kube-controller-manager");
 
     private ControllerWrites() {}
+
+    /// A patch that applies a change to a copy of the object.
+    public static ObjectPatch editing(Consumer<ObjectNode> change) {
+        return current -> {
+            ObjectNode changed = current.deepCopy();
+            change.accept(changed);
+            return changed;
+        };
+    }
+
+    /// Deletes an object, unless it is gone or does not meet the preconditions in the options.
+    public static void delete(
+            Resource resource,
+            RequestContext context,
+            NamespacedName name,
+            ApiDeleteOptions options) {
+        try {
+            resource.delete(context, name, options);
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
+        }
+    }
 }

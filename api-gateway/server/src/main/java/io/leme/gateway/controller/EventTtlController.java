@@ -10,8 +10,6 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,11 +72,7 @@ public final class EventTtlController {
                         Long.toString(event.resourceVersion()),
                         Optional.empty(),
                         Optional.empty());
-        try {
-            events.delete(CONTEXT, event.name(), same);
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
-        }
+        ControllerWrites.delete(events, CONTEXT, event.name(), same);
     }
 
     /// Times in the future are ignored.

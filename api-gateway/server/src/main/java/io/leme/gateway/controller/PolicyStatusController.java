@@ -15,18 +15,11 @@ import java.util.function.Supplier;
 /// kube-controller-manager may run beside it, because both leave an observed generation alone.
 ///
 /// Threads. One follows the policies and changes them. After a failure it reads them all again.
-public final class PolicyStatusController implements ResourceInformer.Listener {
+public record PolicyStatusController(Supplier<ResourceCatalog> catalog, SchemaCatalog schemas)
+        implements ResourceInformer.Listener {
     private static final GroupVersionResource POLICIES =
             new GroupVersionResource(
                     "admissionregistration.k8s.io", "v1", "validatingadmissionpolicies");
-
-    private final Supplier<ResourceCatalog> catalog;
-    private final SchemaCatalog schemas;
-
-    PolicyStatusController(Supplier<ResourceCatalog> catalog, SchemaCatalog schemas) {
-        this.catalog = catalog;
-        this.schemas = schemas;
-    }
 
     /// Runs until the result is closed.
     public static ResourceInformer start(Supplier<ResourceCatalog> catalog, SchemaCatalog schemas) {

@@ -1,7 +1,7 @@
 package io.leme.gateway.controller;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.ObjectUpdate;
@@ -50,10 +50,8 @@ public final class QuotaFences {
 
     /// @param previous makes the content new, because an unchanged object is not written
     private static ObjectNode fence(NamespacedName name, long previous) {
-        ObjectNode fence = JsonNodeFactory.instance.objectNode();
-        fence.put("kind", TYPE.kind().kind()).put("apiVersion", TYPE.kind().apiVersion());
-        fence.putObject("metadata").put("name", name.name());
-        return fence.put("previous", previous);
+        return SystemObjectsBootstrap.object("v1", TYPE.kind().kind(), name.name())
+                .put("previous", previous);
     }
 
     private static NamespacedName name(String namespace) {

@@ -19,16 +19,10 @@ import org.slf4j.LoggerFactory;
 ///
 /// Threads. One follows the nodes and changes them. After a failure, the next report of the kubelet
 /// is the next chance.
-public final class ReadyNodeController implements ResourceInformer.Listener {
+public record ReadyNodeController(Resource nodes) implements ResourceInformer.Listener {
     private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("node-controller");
     private static final Logger LOG = LoggerFactory.getLogger(ReadyNodeController.class);
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
-
-    private final Resource nodes;
-
-    private ReadyNodeController(Resource nodes) {
-        this.nodes = nodes;
-    }
 
     public static ResourceInformer start(ResourceCatalog catalog) {
         Resource nodes = catalog.find(NODES).orElseThrow();

@@ -1,6 +1,9 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.MutationRounds;
 import io.leme.gateway.aggregation.ClusterServices;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.ActivityLimits;
@@ -14,13 +17,18 @@ import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.backend.SimulatedServices;
+import io.leme.machinery.meta.NamespacedName;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The second stage: authentication, authorization and admission. It has read no object yet, so no
 /// role allows anything, and the gate of admission is closed.
@@ -121,5 +129,41 @@ record AccessStage(
 
     Authenticator authenticator() {
         return authentication.authenticator();
+    }
+
+    /// What an extension adds to the stages that were built before it: its Services and its
+    /// admission plugin. Until it is bound, and in a gateway without one, it does nothing.
+    ///
+    /// Threads: any.
+    static final class DeferredSimulation implements SimulatedServices, AdmissionPlugin {
+        private volatile SimulatedServices services = SimulatedServices.NONE;
+        private volatile @Nullable AdmissionPlugin admission;
+
+        void bind(SimulatedServices simulated, Optional<AdmissionPlugin> plugin) {
+            admission = plugin.orElse(null);
+            services = simulated;
+        }
+
+        @Override
+        public Optional<ServiceBackend> backend(NamespacedName service, int port)
+                throws IOException {
+            return services.backend(service, port);
+        }
+
+        @Override
+        public void mutate(AdmissionRequest request, MutationRounds rounds) {
+            AdmissionPlugin plugin = admission;
+            if (plugin != null) {
+                plugin.mutate(request, rounds);
+            }
+        }
+
+        @Override
+        public void validate(AdmissionRequest request) {
+            AdmissionPlugin plugin = admission;
+            if (plugin != null) {
+                plugin.validate(request);
+            }
+        }
     }
 }

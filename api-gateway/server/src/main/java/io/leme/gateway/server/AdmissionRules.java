@@ -48,12 +48,12 @@ final class AdmissionRules implements AutoCloseable {
 
     private final AdmissionWiring.Inputs inputs;
     private final CatalogTypes types;
-    private final PolicyExpressionCheck expressions;
-    private final ParameterPermissions parameters;
-    private final MutatingPolicies mutatingPolicies;
-    private final MutatingWebhooks mutatingWebhooks;
-    private final ValidatingPolicies validatingPolicies;
-    private final ValidatingWebhooks validatingWebhooks;
+    final PolicyExpressionCheck expressions;
+    final ParameterPermissions parameters;
+    final MutatingPolicies mutatingPolicies;
+    final MutatingWebhooks mutatingWebhooks;
+    final ValidatingPolicies validatingPolicies;
+    final ValidatingWebhooks validatingWebhooks;
     private final List<ResourceInformer> informers = new CopyOnWriteArrayList<>();
     private final List<PeriodicTask> reloads = new CopyOnWriteArrayList<>();
 
@@ -83,32 +83,6 @@ final class AdmissionRules implements AutoCloseable {
         this.validatingPolicies = new ValidatingPolicies(ofPolicies);
         this.validatingWebhooks =
                 new ValidatingWebhooks(ofWebhooks.apply(BuiltInPlugin.VALIDATING_WEBHOOK));
-    }
-
-    /// Checks the expressions of the rules themselves.
-    PolicyExpressionCheck expressions() {
-        return expressions;
-    }
-
-    /// Checks that the writers of the rules may read their parameters.
-    ParameterPermissions parameters() {
-        return parameters;
-    }
-
-    MutatingPolicies mutatingPolicies() {
-        return mutatingPolicies;
-    }
-
-    ValidatingPolicies validatingPolicies() {
-        return validatingPolicies;
-    }
-
-    MutatingWebhooks mutatingWebhooks() {
-        return mutatingWebhooks;
-    }
-
-    ValidatingWebhooks validatingWebhooks() {
-        return validatingWebhooks;
     }
 
     /// Reads the rules in files, and starts to read the stored ones and all changes.

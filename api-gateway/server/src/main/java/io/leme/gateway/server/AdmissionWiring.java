@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionGate;
 import io.leme.gateway.admission.AdmissionPlugin;
@@ -47,13 +48,18 @@ import io.leme.gateway.authz.rbac.EscalationCheck;
 import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.config.ReleaseSettings;
-import io.leme.gateway.controller.NamespaceProvisioner;
 import io.leme.gateway.controller.ResourceQuotaController;
+import io.leme.gateway.kind.IdempotentCreator;
+import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.CatalogLookup;
+import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.telemetry.AdmissionMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import java.time.Duration;
@@ -63,7 +69,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -169,15 +177,15 @@ final class AdmissionWiring {
                 new RuleObjectCheck(
                         isOn(FeatureGate.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG),
                         excludesReviews()));
-        plugins.add(rules.expressions());
-        plugins.add(rules.parameters());
+        plugins.add(rules.expressions);
+        plugins.add(rules.parameters);
         plugins.add(new ObjectWarnings());
-        add(BuiltInPlugin.MUTATING_POLICY, rules.mutatingPolicies());
-        add(BuiltInPlugin.MUTATING_WEBHOOK, rules.mutatingWebhooks());
+        add(BuiltInPlugin.MUTATING_POLICY, rules.mutatingPolicies);
+        add(BuiltInPlugin.MUTATING_WEBHOOK, rules.mutatingWebhooks);
         // After the rules of users, which must not choose the requester whom an approver trusts.
         plugins.add(new CertificateSigningRequests());
-        add(BuiltInPlugin.VALIDATING_POLICY, rules.validatingPolicies());
-        add(BuiltInPlugin.VALIDATING_WEBHOOK, rules.validatingWebhooks());
+        add(BuiltInPlugin.VALIDATING_POLICY, rules.validatingPolicies);
+        add(BuiltInPlugin.VALIDATING_WEBHOOK, rules.validatingWebhooks);
         add(
                 BuiltInPlugin.RESOURCE_QUOTA,
                 new ResourceQuotaAdmission(
@@ -201,10 +209,10 @@ final class AdmissionWiring {
         }
         List<AdmissionPlugin> chain = new ArrayList<>(List.of(gate));
         if (enabled.contains(BuiltInPlugin.MUTATING_WEBHOOK)) {
-            chain.add(rules.mutatingWebhooks());
+            chain.add(rules.mutatingWebhooks);
         }
         if (enabled.contains(BuiltInPlugin.VALIDATING_WEBHOOK)) {
-            chain.add(rules.validatingWebhooks());
+            chain.add(rules.validatingWebhooks);
         }
         return new AdmissionChain(chain);
     }
@@ -307,5 +315,27 @@ final class AdmissionWiring {
     /// Adds a plugin that can refuse requests of clients, but not those of the gateway.
     private void addForClients(BuiltInPlugin name, AdmissionPlugin plugin) {
         add(name, new ClientRequests(plugin));
+    }
+
+    /// Creates the missing namespaces of new objects, for the admission plugin
+    /// `NamespaceAutoProvision`.
+    ///
+    /// @param catalog supplies the current catalog
+    private record NamespaceProvisioner(Supplier<ResourceCatalog> catalog)
+            implements Consumer<String> {
+
+        /// Webhooks and policies see the writes of this user, unlike those of the gateway itself.
+        private static final RequestContext API_SERVER =
+                new RequestContext(
+                        new User(
+                                User.GATEWAY.name(), "", List.of(User.AUTHENTICATED, User.MASTERS)),
+                        _ -> {});
+
+        @Override
+        public void accept(String name) {
+            ObjectNode namespace = SystemObjectsBootstrap.object("v1", "Namespace", name);
+            new IdempotentCreator(catalog.get(), WriteOptions.DEFAULT, API_SERVER)
+                    .ensure(SystemObjectsBootstrap.NAMESPACES, "", namespace);
+        }
     }
 }

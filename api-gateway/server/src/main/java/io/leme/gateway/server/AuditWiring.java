@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.audit.AuditBackend;
+import io.leme.gateway.audit.AuditBackend.Format;
 import io.leme.gateway.audit.AuditPolicy;
 import io.leme.gateway.audit.AuditPolicyFile;
 import io.leme.gateway.audit.AuditTrail;
@@ -36,51 +37,45 @@ final class AuditWiring {
         if (policy.isEmpty() || (settings.log().isEmpty() && settings.webhook().isEmpty())) {
             return AuditTrail.NONE;
         }
-        Optional<WebhookSink> webhook =
-                settings.webhook()
-                        .map(each ->
-                                new WebhookSink(
-                                        WebhookKubeconfig.read(each.kubeconfig()),
-                                        each.initialBackoff()));
-        var backends =
-                new Backends(
-                        context.memory(), new AuditMetrics(context.metrics()), new ArrayList<>());
-        settings.log()
-                .ifPresent(log ->
-                        backends.add(
-                                new LogSink(output(log, context.wallClock())),
-                                log.legacy()
-                                        ? AuditBackend.Format.LEGACY_LINE
-                                        : AuditBackend.Format.JSON_LINE,
-                                log.mode(),
-                                log.truncation()));
-        settings.webhook()
-                .ifPresent(each ->
-                        backends.add(
-                                webhook.orElseThrow(),
-                                AuditBackend.Format.LIST_ITEM,
-                                each.mode(),
-                                each.truncation()));
-        return context.closer()
-                .add(
-                        new AuditTrail(
-                                new AuditTrail.Parts(
-                                        policy.get(),
-                                        List.copyOf(backends.opened()),
-                                        context.memory().totalBytes() / LIST_SHARE_DIVISOR,
-                                        backends.metrics(),
-                                        context.wallClock())));
+        // Read first, so that an error leaves no log open.
+        var client = settings.webhook().map(each -> WebhookKubeconfig.read(each.kubeconfig()));
+        var metrics = new AuditMetrics(context.metrics());
+        MemoryBudget memory = context.memory();
+        List<AuditBackend> backends = new ArrayList<>();
+        if (settings.log().isPresent()) {
+            AuditSettings.Log log = settings.log().get();
+            var sink = new LogSink(output(log, context.wallClock()));
+            Format format = log.legacy() ? Format.LEGACY_LINE : Format.JSON_LINE;
+            backends.add(backend(sink, format, log.mode(), log.truncation(), memory, metrics));
+        }
+        if (settings.webhook().isPresent()) {
+            AuditSettings.Webhook hook = settings.webhook().get();
+            var sink = new WebhookSink(client.orElseThrow(), hook.initialBackoff());
+            backends.add(
+                    backend(
+                            sink,
+                            Format.LIST_ITEM,
+                            hook.mode(),
+                            hook.truncation(),
+                            memory,
+                            metrics));
+        }
+        long maxListBytes = memory.totalBytes() / LIST_SHARE_DIVISOR;
+        var parts =
+                new AuditTrail.Parts(
+                        policy.get(), backends, maxListBytes, metrics, context.wallClock());
+        return context.closer().add(new AuditTrail(parts));
     }
 
-    private record Backends(MemoryBudget memory, AuditMetrics metrics, List<AuditBackend> opened) {
-        void add(
-                AuditSink sink,
-                AuditBackend.Format format,
-                AuditSettings.Mode mode,
-                AuditSettings.Truncation limits) {
-            Delivery delivery = Delivery.open(sink, mode, limits.maxBatchBytes(), memory, metrics);
-            opened.add(new AuditBackend(format, limits.maxEventBytes(), delivery, metrics));
-        }
+    private static AuditBackend backend(
+            AuditSink sink,
+            Format format,
+            AuditSettings.Mode mode,
+            AuditSettings.Truncation limits,
+            MemoryBudget memory,
+            AuditMetrics metrics) {
+        Delivery delivery = Delivery.open(sink, mode, limits.maxBatchBytes(), memory, metrics);
+        return new AuditBackend(format, limits.maxEventBytes(), delivery, metrics);
     }
 
     private static LogOutput output(AuditSettings.Log log, InstantSource clock) {

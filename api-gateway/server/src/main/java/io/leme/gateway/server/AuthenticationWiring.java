@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
@@ -17,6 +18,7 @@ import io.leme.gateway.config.OpenIdSettings;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.controller.ControllerWrites;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.openid.AuthenticationFile;
 import io.leme.gateway.openid.OpenIdAuthenticator;
@@ -25,8 +27,14 @@ import io.leme.gateway.openid.OpenIdIssuer;
 import io.leme.gateway.openid.TokenRule;
 import io.leme.gateway.openid.UserMapping;
 import io.leme.gateway.registry.CatalogLookup;
+import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.webhook.ReviewCache;
+import io.leme.machinery.codec.patch.ObjectPatch;
+import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
@@ -37,6 +45,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The authenticators of the gateway, and the issuer of service account tokens.
 ///
@@ -184,5 +194,45 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                     case NONE -> new AuthenticationResult.Refused("it shows no credentials");
                 };
         return ofFile.orElse(ofFlag);
+    }
+
+    /// The objects that tokens depend on, as the catalog serves them.
+    ///
+    /// @param writes false if the gateway changes nothing by itself
+    private record CatalogTokenObjects(CatalogLookup objects, boolean writes)
+            implements TokenObjects {
+        private static final Logger LOG = LoggerFactory.getLogger(CatalogTokenObjects.class);
+
+        @Override
+        public Optional<ObjectNode> find(String resource, NamespacedName name) {
+            return objects.find(core(resource), name);
+        }
+
+        @Override
+        public void label(NamespacedName secret, String key, String value) {
+            if (!writes) {
+                return;
+            }
+            ObjectPatch patch =
+                    ControllerWrites.editing(
+                            copy -> copy.withObject("/metadata/labels").put(key, value));
+            try {
+                objects.catalog()
+                        .get()
+                        .find(core("secrets"))
+                        .orElseThrow()
+                        .patch(RequestContext.GATEWAY, secret, "", patch, WriteOptions.DEFAULT);
+            } catch (ApiException failure) {
+                LOG.warn(
+                        "Can't set the label {} of the secret {}: {}",
+                        key,
+                        secret,
+                        failure.status().message());
+            }
+        }
+
+        private static GroupVersionResource core(String resource) {
+            return new GroupVersionResource("", "v1", resource);
+        }
     }
 }

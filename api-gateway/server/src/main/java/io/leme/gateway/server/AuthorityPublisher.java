@@ -16,7 +16,7 @@ import java.util.Optional;
 /// when their files change or somebody removes them there.
 ///
 /// Threads: one at a time.
-public final class AuthorityPublisher {
+final class AuthorityPublisher {
     private final AuthenticationConfigMaps maps;
     private final TrustSettings trust;
     private final Optional<ReloadedFile<List<X509Certificate>>> clients;
@@ -36,8 +36,7 @@ public final class AuthorityPublisher {
     }
 
     /// Publishes the authorities now, and after each change until the result is closed.
-    public static PeriodicTask start(
-            ResourceCatalog catalog, TrustSettings trust, InstantSource clock) {
+    static PeriodicTask start(ResourceCatalog catalog, TrustSettings trust, InstantSource clock) {
         var publisher = new AuthorityPublisher(catalog, trust, clock);
         boolean _ = publisher.publish();
         return PeriodicTask.start("authority-publisher", ReloadedFile.INTERVAL, publisher::sync);

@@ -4,6 +4,7 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.admission.AdmissionGate;
 import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
+import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
@@ -27,16 +28,23 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.generic.ResourceDependencies;
+import io.leme.gateway.storage.ObjectPage;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -251,6 +259,54 @@ record ControllerStage(
 
         private ResourceCatalog builtIn() {
             return registry.builtIn().catalog();
+        }
+    }
+
+    /// The copies from which the gateway decides who may do what.
+    ///
+    /// @param informers of roles, policies, webhooks and their bindings
+    /// @param storeOf gives equal values for the resources of one store
+    record RuleCaches(
+            CachedObjectStores caches,
+            List<ResourceInformer> informers,
+            Function<GroupResource, ?> storeOf)
+            implements RuleFreshness.Confirmation {
+        private static final Duration INFORMER_WAIT = Duration.ofSeconds(1);
+
+        /// Authentication and admission read these straight from their caches.
+        private static final Set<GroupResource> LOOKED_UP =
+                Set.of(
+                        new GroupResource("", "serviceaccounts"),
+                        new GroupResource("", "namespaces"),
+                        new GroupResource("", "resourcequotas"),
+                        new GroupResource("", "limitranges"));
+
+        RuleCaches {
+            informers = List.copyOf(informers);
+        }
+
+        @Override
+        public boolean confirm() throws InterruptedException {
+            Set<GroupResource> types = new HashSet<>(LOOKED_UP);
+            informers.forEach(each -> types.add(each.groupResource()));
+            Map<GroupResource, ObjectPage> cached = new HashMap<>();
+            // Each store has its own revisions.
+            for (List<GroupResource> ofStore :
+                    types.stream().collect(Collectors.groupingBy(storeOf)).values()) {
+                Optional<Map<GroupResource, ObjectPage>> confirmed =
+                        caches.confirm(Set.copyOf(ofStore));
+                if (confirmed.isEmpty()) {
+                    return false;
+                }
+                cached.putAll(confirmed.get());
+            }
+            for (ResourceInformer each : informers) {
+                ObjectPage state = Objects.requireNonNull(cached.get(each.groupResource()));
+                if (!each.awaitState(state, INFORMER_WAIT)) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 }

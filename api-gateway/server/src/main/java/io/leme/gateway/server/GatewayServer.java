@@ -244,25 +244,6 @@ public final class GatewayServer implements AutoCloseable {
                 NANO_TIME);
     }
 
-    /// Adds the API group of the history to the catalog and the routes, if it is served.
-    private Handler withHistory(ApiWiring api, Handler routes) {
-        StorageStage storage = api.storage();
-        ServedCatalog catalog = api.registry().catalog();
-        Optional<HistoryWiring> history =
-                HistoryWiring.of(
-                        settings,
-                        storage.connection().client(),
-                        storage.stores(),
-                        catalog::enabled,
-                        schemas,
-                        WALL_CLOCK);
-        history.ifPresent(each -> catalog.addComputed(each.resources()));
-        Handler past =
-                history.map(each -> each.before(routes, api.context().clock())).orElse(routes);
-        return new StoresWiring(WALL_CLOCK, NANO_TIME)
-                .before(past, settings, storage.stores(), catalog::enabled, catalog::addComputed);
-    }
-
     private void sweep(CachedObjectStores caches) {
         caches.sweep();
         memory.requests().disconnectStalled();
@@ -274,9 +255,11 @@ public final class GatewayServer implements AutoCloseable {
         var deadlines = closer.add(new RequestDeadlineFilter(limits, NANO_TIME));
         var writer = new ProtobufWriter(schemas.builtIn());
         Optional<String> keysUri = settings.api().tokens().keysUri();
+        var history =
+                new HistoryWiring(
+                        settings, api.storage().stores(), api.registry().catalog(), api.context());
         Handler routes =
-                withHistory(
-                        api,
+                history.before(
                         GatewayRoutes.of(
                                 api,
                                 checks,

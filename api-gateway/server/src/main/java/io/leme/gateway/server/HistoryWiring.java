@@ -1,61 +1,82 @@
 package io.leme.gateway.server;
 
-import io.leme.client.LemeClient;
+import io.leme.common.top.TrafficMeter;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.history.HistoryGroup;
 import io.leme.gateway.history.HistoryHandler;
 import io.leme.gateway.history.HistorySources;
+import io.leme.gateway.history.store.ServedStore;
+import io.leme.gateway.history.store.StoreResource;
+import io.leme.gateway.history.store.StoreSources;
+import io.leme.gateway.history.store.StoresHandler;
 import io.leme.gateway.http.Handler;
-import io.leme.gateway.registry.Resource;
-import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.machinery.codec.schema.KindSchemas;
-import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 
-/// Connects the API group of the history with the main store.
-public final class HistoryWiring {
-    private final HistorySources sources;
-
-    private HistoryWiring(HistorySources sources) {
-        this.sources = sources;
-    }
-
-    /// Empty if the gateway does not serve the group.
-    ///
-    /// @param client of the main store
-    /// @param catalog the resources that clients are served
-    public static Optional<HistoryWiring> of(
-            ServerSettings settings,
-            LemeClient client,
-            ResourceStores stores,
-            Supplier<ResourceCatalog> catalog,
-            KindSchemas schemas,
-            InstantSource wallClock) {
-        if (!settings.storage().history().isOn()) {
-            return Optional.empty();
+/// Connects the API group `history.leme.io` with the stores.
+record HistoryWiring(
+        ServerSettings settings,
+        ResourceStores stores,
+        ServedCatalog catalog,
+        WiringContext context) {
+    /// Adds the resources that are served to the catalog, and returns the handler that replaces
+    /// `routes`. `stores` is served only with a history or a console, because it would otherwise be
+    /// the only resource of a group that kube-apiserver does not have.
+    Handler before(Handler routes) {
+        if (settings.storage().history().isOn()) {
+            return withStores(withHistory(routes));
         }
-        return Optional.of(
-                new HistoryWiring(
-                        new HistorySources(
-                                client,
-                                settings.store().prefix(),
-                                resource ->
-                                        stores.endpointsOf(resource)
-                                                .equals(settings.store().endpoints()),
-                                catalog,
-                                stores.format(),
-                                schemas,
-                                wallClock)));
+        return settings.serving().browsers().console() ? withStores(routes) : routes;
     }
 
-    public List<Resource> resources() {
-        return HistoryGroup.resources(sources);
+    private Handler withHistory(Handler routes) {
+        List<String> main = settings.store().endpoints();
+        var sources =
+                new HistorySources(
+                        Objects.requireNonNull(stores.clients().get(main)),
+                        settings.store().prefix(),
+                        resource -> stores.endpointsOf(resource).equals(main),
+                        catalog::enabled,
+                        stores.format(),
+                        context.schemas(),
+                        context.wallClock());
+        catalog.addComputed(HistoryGroup.resources(sources));
+        return new HistoryHandler(sources, context.clock(), routes);
     }
 
-    /// @param clock of the timestamps in objects
-    public Handler before(Handler routes, InstantSource clock) {
-        return new HistoryHandler(sources, clock, routes);
+    private Handler withStores(Handler routes) {
+        var sources =
+                new StoreSources(
+                        stores.clients().keySet().stream().map(this::served).toList(),
+                        settings.store().prefix() + "/",
+                        catalog::enabled,
+                        stores.metrics(),
+                        context.wallClock(),
+                        context.nanoTime());
+        var resource = new StoreResource(sources);
+        catalog.addComputed(List.of(resource));
+        return new StoresHandler(sources, resource, routes);
+    }
+
+    private ServedStore served(List<String> endpoints) {
+        return new ServedStore(
+                name(endpoints),
+                Objects.requireNonNull(stores.clients().get(endpoints)),
+                resource -> stores.endpointsOf(resource).equals(endpoints),
+                new TrafficMeter(context.nanoTime(), ThreadLocalRandom::current));
+    }
+
+    /// A store of overrides has the name of its first resource in the alphabet.
+    private String name(List<String> endpoints) {
+        if (endpoints.equals(settings.store().endpoints())) {
+            return "main";
+        }
+        return settings.storage().overrides().entrySet().stream()
+                .filter(override -> override.getValue().equals(endpoints))
+                .map(override -> override.getKey().toString().replace("*", "all"))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
     }
 }

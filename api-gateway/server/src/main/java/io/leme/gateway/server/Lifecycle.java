@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /// The health checks and shutdown hooks that the parts of a gateway add while they are wired.
 ///
 /// Threads: any.
-public final class Lifecycle {
+final class Lifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
 
     private final List<HealthCheck> checks = new CopyOnWriteArrayList<>();
@@ -21,11 +21,11 @@ public final class Lifecycle {
 
     /// Adds a check to `/healthz` and `/readyz`. `/livez` has none of these, because a restart does
     /// not mend what the gateway depends on.
-    public void addCheck(HealthCheck check) {
+    void addCheck(HealthCheck check) {
         checks.add(check);
     }
 
-    public List<HealthCheck> checks() {
+    List<HealthCheck> checks() {
         return List.copyOf(checks);
     }
 
@@ -34,13 +34,13 @@ public final class Lifecycle {
     /// logged.
     ///
     /// @param name for the log
-    public void onShutdown(String name, Runnable hook) {
+    void onShutdown(String name, Runnable hook) {
         AutoCloseable task = hook::run;
         hooks.add(name, task);
     }
 
     /// Fails from the start of the shutdown on.
-    public HealthCheck shutdownCheck() {
+    HealthCheck shutdownCheck() {
         return new HealthCheck(
                 "shutdown",
                 () ->
@@ -52,7 +52,7 @@ public final class Lifecycle {
     /// Runs the hooks, the last one first, and returns when the delay is over too.
     ///
     /// @param delay in which load balancers notice that the gateway is not ready
-    public void beginShutdown(Duration delay) {
+    void beginShutdown(Duration delay) {
         var limit = new WaitLimit(delay);
         if (delay.isPositive()) {
             LOG.info("Not ready any more; requests are served for another {} ms", delay.toMillis());

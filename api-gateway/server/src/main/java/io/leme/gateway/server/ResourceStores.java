@@ -20,6 +20,7 @@ import io.leme.gateway.storage.route.ReadOnlyKeySpace;
 import io.leme.gateway.storage.route.WindowedKeySpace;
 import io.leme.gateway.telemetry.StoreCallMetrics;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.workqueue.WorkGate;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Opens the object store of each resource in the store that the settings name for it.
-public final class ResourceStores implements ObjectStores {
+final class ResourceStores implements ObjectStores {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceStores.class);
     private static final GroupResource EVENTS = new GroupResource("", "events");
 
@@ -56,7 +57,7 @@ public final class ResourceStores implements ObjectStores {
 
     /// @param clients of all stores, by their endpoints
     /// @param window of the main store
-    public ResourceStores(
+    ResourceStores(
             ServerSettings settings,
             Map<List<String>, LemeClient> clients,
             StorageFormat format,
@@ -88,7 +89,7 @@ public final class ResourceStores implements ObjectStores {
     }
 
     /// The endpoints of the store of a resource.
-    public List<String> endpointsOf(GroupResource resource) {
+    List<String> endpointsOf(GroupResource resource) {
         GroupResource placed = FOLLOWS.getOrDefault(resource, resource);
         return settings.storage().overrideOf(placed).orElse(settings.store().endpoints());
     }
@@ -147,5 +148,60 @@ public final class ResourceStores implements ObjectStores {
 
     private EtcdKeySpace store(List<String> endpoints) {
         return Objects.requireNonNull(stores.get(endpoints));
+    }
+
+    /// Counts and times the calls for one resource, under the names that kube-apiserver gives them.
+    private static final class MeasuredKeySpace implements KeySpace {
+        private final KeySpace below;
+        private final StoreCallMetrics.OfOperation gets;
+        private final StoreCallMetrics.OfOperation lists;
+        private final StoreCallMetrics.OfOperation creates;
+        private final StoreCallMetrics.OfOperation updates;
+        private final StoreCallMetrics.OfOperation deletes;
+
+        MeasuredKeySpace(KeySpace below, GroupResource resource, StoreCallMetrics metrics) {
+            this.below = below;
+            this.gets = metrics.of("get", resource);
+            this.lists = metrics.of("list", resource);
+            this.creates = metrics.of("create", resource);
+            this.updates = metrics.of("update", resource);
+            this.deletes = metrics.of("delete", resource);
+        }
+
+        @Override
+        public Found read(String key) {
+            return gets.measure(() -> below.read(key));
+        }
+
+        @Override
+        public Found range(String from, String to, long limit, long revision) {
+            return lists.measure(() -> below.range(from, to, limit, revision));
+        }
+
+        @Override
+        public Attempt put(String key, byte[] value, long expected, List<WriteGuard> guards) {
+            return (expected == 0 ? creates : updates)
+                    .measure(() -> below.put(key, value, expected, guards));
+        }
+
+        @Override
+        public Creation create(String key, byte[] value, Version other, List<WriteGuard> guards) {
+            return creates.measure(() -> below.create(key, value, other, guards));
+        }
+
+        @Override
+        public Attempt delete(String key, long expected, List<WriteGuard> guards) {
+            return deletes.measure(() -> below.delete(key, expected, guards));
+        }
+
+        @Override
+        public boolean supportsProgress() {
+            return below.supportsProgress();
+        }
+
+        @Override
+        public Feed feed(String prefix, long after, Listener listener) {
+            return below.feed(prefix, after, listener);
+        }
     }
 }

@@ -29,10 +29,6 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
     private volatile ResourceCatalog all;
     private volatile ResourceCatalog enabled;
 
-    ServedCatalog(ResourceCatalog stored, List<Resource> computed) {
-        this(stored, computed, RuntimeConfig.STANDARD);
-    }
-
     ServedCatalog(ResourceCatalog stored, List<Resource> computed, RuntimeConfig config) {
         this.config = config;
         this.stored = stored;

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /// Runs the rounds of `controller.apiserver` and the repair of allocations. The first round of each
 /// is part of the start. Failures are only logged, because the next round makes up for them.
-public final class ServiceUpkeep implements AutoCloseable {
+final class ServiceUpkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceUpkeep.class);
 
     /// A third of the time to live of a lease, so that one round may fail.
@@ -63,7 +63,7 @@ public final class ServiceUpkeep implements AutoCloseable {
     /// @param address by which nodes and pods reach it; empty when it listens on loopback only
     /// @param client of the main store
     /// @param stores without caches
-    public record Server(
+    record Server(
             Optional<String> address,
             int port,
             LemeClient client,
@@ -83,13 +83,13 @@ public final class ServiceUpkeep implements AutoCloseable {
                         .map(each -> endpoints(each.toString()));
     }
 
-    public static ServiceNetwork network(ServiceSettings settings) {
+    static ServiceNetwork network(ServiceSettings settings) {
         return new ServiceNetwork(
                 settings.networks().stream().map(AddressRange::new).toList(), settings.nodePorts());
     }
 
     /// To be called before any request is served, because a store may lack records of allocations.
-    public static ServiceUpkeep start(
+    static ServiceUpkeep start(
             BuiltInKinds.Served builtIn, ServiceSettings settings, Server server) {
         var upkeep = new ServiceUpkeep(builtIn, settings, server);
         upkeep.startRepair();
@@ -99,12 +99,12 @@ public final class ServiceUpkeep implements AutoCloseable {
     }
 
     /// Makes the gateway an endpoint of the service `kubernetes`, once it is ready.
-    public void join() {
+    void join() {
         endpoints.ifPresent(each -> run("kubernetes-endpoints", ENDPOINT_INTERVAL, each::sync));
     }
 
     /// Takes the gateway out of the endpoints. If the store does not answer, its lease expires.
-    public void leave() {
+    void leave() {
         endpoints.ifPresent(each -> {
             Thread leaving =
                     Thread.ofVirtual().start(() -> attempt("kubernetes-endpoints", each::leave));
@@ -181,7 +181,7 @@ public final class ServiceUpkeep implements AutoCloseable {
     }
 
     /// The JDK would resolve the name, which can take seconds.
-    public static String hostName() {
+    static String hostName() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
         } catch (IOException notLinux) {

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// follows its files.
 ///
 /// Threads: one at a time.
-public final class ServingCertificates {
+final class ServingCertificates {
     private static final Logger LOG = LoggerFactory.getLogger(ServingCertificates.class);
 
     /// The type of a host name among the alternative names of a subject.
@@ -56,7 +56,7 @@ public final class ServingCertificates {
         this.authorities = authorities.stream().map(ReloadedFile::certificates).toList();
     }
 
-    public static ServingCertificates of(ServerSettings settings) {
+    static ServingCertificates of(ServerSettings settings) {
         TrustSettings trust = settings.trust();
         return new ServingCertificates(
                 settings.identity(),
@@ -68,7 +68,7 @@ public final class ServingCertificates {
     }
 
     /// Reports each change from now on, until the result is closed.
-    public PeriodicTask follow(Consumer<TlsSettings> changed) {
+    PeriodicTask follow(Consumer<TlsSettings> changed) {
         return PeriodicTask.start(
                 "certificates",
                 ReloadedFile.INTERVAL,
@@ -92,7 +92,7 @@ public final class ServingCertificates {
         return changed;
     }
 
-    public TlsSettings current() {
+    TlsSettings current() {
         Identity own = standard.get();
         return new TlsSettings(
                 own.chain(),

@@ -5,6 +5,7 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.Activity;
+import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
@@ -12,14 +13,20 @@ import io.leme.gateway.controller.apiserver.IdentityLease;
 import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.http.probe.HealthCheck;
+import io.leme.gateway.storage.etcd.Compactor;
 import io.leme.gateway.storage.etcd.ReadWindow;
+import io.leme.gateway.storage.etcd.RetainingCompactor;
 import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.gateway.telemetry.StoreCallMetrics;
+import io.leme.machinery.workqueue.PeriodicTask;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,6 +43,9 @@ record StorageStage(
         ResourceStores stores,
         CachedObjectStores caches,
         long openedNanos) {
+    /// For a gateway that serves the history, and leaves the compaction to others.
+    private static final Duration WINDOW_REFRESH = Duration.ofMinutes(1);
+
     /// Waits for the stores, without a time limit.
     static StorageStage open(ServerSettings settings, int port, WiringContext context)
             throws InterruptedException {
@@ -88,7 +98,7 @@ record StorageStage(
                                 context.memory(),
                                 context.nanoTime()));
         encryption.onNewKeys(caches::retryUnreadable);
-        StoreCompaction.start(
+        startCompaction(
                 settings, clients, window, caches::requestProgress, closer, context.wallClock());
         return new StorageStage(
                 connections.getFirst(),
@@ -97,6 +107,44 @@ record StorageStage(
                 stores,
                 caches,
                 context.nanoTime().getAsLong());
+    }
+
+    /// Only the main store keeps a history.
+    ///
+    /// @param clients of all stores, by their endpoints
+    /// @param window of the main store
+    /// @param afterRecording see [Compactor#start]
+    /// @param closer receives what is started
+    private static void startCompaction(
+            ServerSettings settings,
+            Map<List<String>, LemeClient> clients,
+            ReadWindow window,
+            Runnable afterRecording,
+            Closer closer,
+            InstantSource clock) {
+        LemeClient main = Objects.requireNonNull(clients.get(settings.store().endpoints()));
+        HistoryRetention retention = settings.storage().history();
+        Duration interval = settings.storage().compactionInterval();
+        if (!settings.api().activity().maintains() || !interval.isPositive()) {
+            if (retention.isOn()) {
+
+                closer.add(
+                        PeriodicTask.start(
+                                "read-window", WINDOW_REFRESH, () -> window.refresh(main.kv())));
+            }
+            return;
+        }
+        closer.add(
+                retention.isOn()
+                        ? RetainingCompactor.start(
+                                main, window, retention, interval, afterRecording, clock)
+                        : Compactor.start(main.kv(), window, interval, afterRecording));
+        clients.values().stream()
+                .filter(each -> !each.equals(main))
+                .forEach(each ->
+                        closer.add(
+                                Compactor.start(
+                                        each.kv(), new ReadWindow(), interval, afterRecording)));
     }
 
     private static Encryption openEncryption(

@@ -28,7 +28,7 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
 
     /// Creates the client; connections are opened on first use.
     ///
-    /// @throws LaunchException if an endpoint or a file is invalid
+    /// @throws StartupException if an endpoint or a file is invalid
     static StoreConnection to(StoreAccess access, InstantSource clock) {
         try {
             return new StoreConnection(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.plugin.StorageProtection;
+import io.leme.gateway.controller.StorageProtectionController.StorageProtectionReconciler;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.RequestContext;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.computed.ComponentStatuses;
+import io.leme.machinery.meta.release.RuntimeConfig;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,9 @@ class DeferredCatalogTest {
         var deferred = new DeferredCatalog();
         assertThatThrownBy(deferred::get).hasMessage("the catalog is not built yet");
 
-        var served = new ServedCatalog(new ResourceCatalog(List.of()), List.of());
+        var served =
+                new ServedCatalog(
+                        new ResourceCatalog(List.of()), List.of(), RuntimeConfig.STANDARD);
         deferred.bind(served);
         served.addComputed(List.of(ComponentStatuses.resource(Optional::empty, System::nanoTime)));
 

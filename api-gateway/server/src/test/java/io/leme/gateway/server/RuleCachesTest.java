@@ -11,6 +11,7 @@ import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceInformer;
+import io.leme.gateway.server.ControllerStage.RuleCaches;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.machinery.codec.ApiObject;

@@ -1,7 +1,9 @@
 package io.leme.common.digest;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 
 /// Creates the message digests that every Java runtime has.
 public final class Digests {
@@ -17,6 +19,14 @@ public final class Digests {
 
     public static MessageDigest sha256() {
         return of("SHA-256");
+    }
+
+    public static String sha256Hex(byte[] bytes) {
+        return HexFormat.of().formatHex(sha256().digest(bytes));
+    }
+
+    public static String sha256Hex(String text) {
+        return sha256Hex(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static MessageDigest sha512() {

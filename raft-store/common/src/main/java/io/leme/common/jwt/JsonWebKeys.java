@@ -10,10 +10,9 @@ import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.util.Base64URL;
+import io.leme.common.digest.Digests;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -38,14 +37,7 @@ public final class JsonWebKeys {
     private JsonWebKeys() {}
 
     /// The id that tokens name: the hash of the key's encoding, as in kube-apiserver.
-    public static String id(PublicKey key) {
-        try {
-            return ENCODER.encodeToString(
-                    MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
+public static String id(PublicKey key) { return ENCODER.encodeToString(Digests.sha256().digest(key.getEncoded())); }
 
     /// The key set of all keys.
     public static ObjectNode set(List<PublicKey> keys) {

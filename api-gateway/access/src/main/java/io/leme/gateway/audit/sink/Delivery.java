@@ -3,6 +3,7 @@ package io.leme.gateway.audit.sink;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.telemetry.AuditMetrics;
 import io.leme.machinery.memory.MemoryBudget;
+import java.util.List;
 
 /// Hands encoded events to a sink. Thread-safe.
 public interface Delivery extends AutoCloseable {
@@ -31,5 +32,21 @@ public interface Delivery extends AutoCloseable {
                             metrics,
                             BatchDelivery.FLUSH_LIMIT);
         };
+    }
+
+    /// The modes `blocking` and `blocking-strict`: the request waits until its event is stored.
+    ///
+    /// @param strict whether a failure is reported to the request
+    record BlockingDelivery(AuditSink sink, boolean strict, LostEvents lost) implements Delivery {
+        @Override
+        public boolean deliver(byte[] event) {
+            return lost.attempt(sink, List.of(event)) || !strict;
+        }
+
+        @Override
+        public void close() {
+            sink.stopRetrying();
+            sink.close();
+        }
     }
 }

@@ -1,15 +1,18 @@
 package io.leme.gateway.authz.config;
 
+import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.BuiltInRules;
-import io.leme.gateway.authz.NamedAuthorizer;
+import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
+import io.leme.gateway.authz.Rule;
 import io.leme.gateway.authz.webhook.WebhookAuthorizer;
 import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.webhook.ReviewCache;
+import io.leme.machinery.meta.User;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -80,5 +83,27 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
                 settings.refusedTtl(),
                 List.of(),
                 false);
+    }
+
+    /// Puts the name of an authorizer before its reason for having no opinion, because a refusal
+    /// lists the reasons of all.
+    private record NamedAuthorizer(String name, Authorizer authorizer) implements Authorizer {
+        @Override
+        public Decision decide(User user, Action action) {
+            Decision decision = authorizer.decide(user, action);
+            return decision instanceof Decision.NoOpinion(String reason) && !reason.isEmpty()
+                    ? new Decision.NoOpinion(name + ": " + reason)
+                    : decision;
+        }
+
+        @Override
+        public List<Rule> rules(User user, String namespace) {
+            return authorizer.rules(user, namespace);
+        }
+
+        @Override
+        public List<String> rulesErrors(User user) {
+            return authorizer.rulesErrors(user);
+        }
     }
 }

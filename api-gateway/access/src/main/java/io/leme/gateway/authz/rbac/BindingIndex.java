@@ -88,4 +88,10 @@ final class BindingIndex implements ResourceInformer.Listener {
         }
         return grants;
     }
+
+    /// A role that a binding grants to one of its subjects.
+    ///
+    /// @param role without a namespace for a cluster role
+    /// @param reason text of decisions that are based on this grant
+    record Grant(NamespacedName role, String reason) {}
 }

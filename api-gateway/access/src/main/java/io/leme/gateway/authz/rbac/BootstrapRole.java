@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authz.Rule;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +21,8 @@ final class BootstrapRole {
     private static final List<String> WRITE =
             List.of("create", "delete", "deletecollection", "patch", "update");
     private static final String PATHS = " paths";
+    private static final String SYSTEM = "kube-system";
+    private static final String CONTROLLER = "system:controller:";
 
     private final NamespacedName name;
     private final ObjectNode role;
@@ -129,5 +133,44 @@ final class BootstrapRole {
         metadata.putObject("annotations").put(RoleReconciliation.AUTOUPDATE, "true");
         metadata.putObject("labels").put("kubernetes.io/bootstrapping", "rbac-defaults");
         return object;
+    }
+
+    /// Reads all roles and bindings from two tables beside this class. The head of
+    /// `standard-roles.txt` explains their syntax.
+    static List<ObjectNode> load(Features features) {
+        return parse(features.select(read("standard-roles.txt") + read("controller-roles.txt")));
+    }
+
+    private static String read(String table) {
+        return BundledText.read(BootstrapRole.class, table);
+    }
+
+    /// @throws IllegalArgumentException for an invalid line
+    static List<ObjectNode> parse(String table) {
+        List<BootstrapRole> roles = new ArrayList<>();
+        for (String line : table.lines().toList()) {
+            if (line.isBlank() || line.startsWith("#")) {
+                continue;
+            }
+            if (line.startsWith(" ")) {
+                roles.getLast().add(line.strip());
+            } else {
+                roles.add(role(line.split(" ")));
+            }
+        }
+        return roles.stream().flatMap(role -> role.objects().stream()).toList();
+    }
+
+    private static BootstrapRole role(String[] head) {
+        return switch (head[0]) {
+            case "cluster-role" -> new BootstrapRole(new NamespacedName("", head[1]));
+            case "role" -> new BootstrapRole(new NamespacedName(head[1], head[2]));
+            case "controller" -> {
+                var role = new BootstrapRole(new NamespacedName("", CONTROLLER + head[1]));
+                role.add("account " + SYSTEM + "/" + head[1]);
+                yield role;
+            }
+            default -> throw new IllegalArgumentException("no such role: " + head[0]);
+        };
     }
 }

@@ -124,7 +124,7 @@ public final class BootstrapRoles implements AutoCloseable {
 
     /// @throws ApiException when the store can't be reached
     static void createAll(ResourceCatalog catalog, Features features) {
-        List<ObjectNode> standard = BootstrapRoleTable.load(features);
+        List<ObjectNode> standard = BootstrapRole.load(features);
         for (GroupVersionResource kind : KINDS) {
             Resource resource = catalog.find(kind).orElseThrow();
             String name = resource.definition().kind().kind();

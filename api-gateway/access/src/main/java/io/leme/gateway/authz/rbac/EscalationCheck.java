@@ -15,24 +15,22 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.GoText;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Prevents privilege escalation, as kube-apiserver does. The author of a role needs all of its
 /// permissions, or the verb `escalate` on it; the author of a binding needs the permissions of its
 /// role, or the verb `bind` on it.
-public final class EscalationCheck implements AdmissionPlugin {
+public record EscalationCheck(Authorizer authorizer, ObjectLookup objects)
+        implements AdmissionPlugin {
     /// The fields that the garbage collector or the server changes. Any other needs permission.
     private static final List<String> NEUTRAL_METADATA =
             List.of("finalizers", "managedFields", "ownerReferences", "selfLink");
-
-    private final Authorizer authorizer;
-    private final ObjectLookup objects;
-
-    public EscalationCheck(Authorizer authorizer, ObjectLookup objects) {
-        this.authorizer = authorizer;
-        this.objects = objects;
-    }
 
     @Override
     public void validate(AdmissionRequest request) {
@@ -137,5 +135,54 @@ public final class EscalationCheck implements AdmissionPlugin {
                 new Action.OnResource(
                         verb, RbacResources.GROUP, kind.resource(), "", request.namespace(), role);
         return authorizer.decide(request.requester(), action) instanceof Decision.Allowed;
+    }
+
+    /// Describes missing permissions as kube-apiserver does: in sorted lines, one for all verbs on
+    /// the same objects, and one for each verb on a path.
+    private static final class PermissionText {
+        /// Each line repeats values of the role, so all of them can be far longer than the request.
+        private static final int MAX_CHARS = 128 * 1024;
+
+        private PermissionText() {}
+
+        /// @param permissions as [RuleCoverage] finds them
+        static String of(List<Rule> permissions) {
+            Map<String, List<String>> verbs = new LinkedHashMap<>();
+            SortedSet<String> lines = new TreeSet<>();
+            int chars = 0;
+            int described = 0;
+            while (described < permissions.size() && chars < MAX_CHARS) {
+                Rule permission = permissions.get(described++);
+                String target = target(permission);
+                chars += target.length() + permission.verbs().getFirst().length();
+                switch (permission) {
+                    case Rule.OnResources _ ->
+                            verbs.computeIfAbsent(target, _ -> new ArrayList<>())
+                                    .addAll(permission.verbs());
+                    case Rule.OnPaths _ -> lines.add(line(target, permission.verbs()));
+                }
+            }
+            verbs.forEach((target, all) -> lines.add(line(target, all)));
+            int others = permissions.size() - described;
+            return String.join("\n", lines) + (others == 0 ? "" : "\nand " + others + " more");
+        }
+
+        private static String line(String target, List<String> verbs) {
+            return "{" + target + ", Verbs:" + GoText.quoted(verbs) + "}";
+        }
+
+        private static String target(Rule permission) {
+            return switch (permission) {
+                case Rule.OnResources(_, var groups, var resources, var names) ->
+                        "APIGroups:"
+                                + GoText.quoted(groups)
+                                + ", Resources:"
+                                + GoText.quoted(resources)
+                                + (names.isEmpty()
+                                        ? ""
+                                        : ", ResourceNames:" + GoText.quoted(names));
+                case Rule.OnPaths(_, var paths) -> "NonResourceURLs:" + GoText.quoted(paths);
+            };
+        }
     }
 }

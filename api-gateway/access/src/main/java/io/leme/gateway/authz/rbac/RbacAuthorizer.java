@@ -5,6 +5,7 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
+import io.leme.gateway.authz.rbac.BindingIndex.Grant;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.machinery.meta.GroupVersionResource;

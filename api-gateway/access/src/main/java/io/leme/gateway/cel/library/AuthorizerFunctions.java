@@ -1,15 +1,21 @@
 package io.leme.gateway.cel.library;
 
+import static dev.cel.common.types.SimpleType.BOOL;
+import static dev.cel.common.types.SimpleType.STRING;
+import static io.leme.gateway.cel.library.LibraryFunction.member;
 import static io.leme.gateway.cel.library.OperandType.TEXT;
+import static io.leme.gateway.cel.library.OperandType.opaque;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.types.OpaqueType;
-import dev.cel.common.types.SimpleType;
 import io.leme.gateway.admission.PermissionCheck.Answer;
 import io.leme.gateway.admission.PermissionCheck.OfUser;
 import io.leme.gateway.admission.PermissionCheck.ResourceAccess;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.format.NameRules;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Kubernetes' authorizer library: asks whether the user of a request, or a service account, may do
 /// something, as in `authorizer.group('apps').resource('deployments').check('create').allowed()`.
@@ -27,176 +33,115 @@ public final class AuthorizerFunctions {
     private static final OperandType<ResourceQuestion> OBJECT =
             new OperandType<>("resourcecheck", RESOURCE, ResourceQuestion.class);
     private static final OperandType<GroupQuestion> GROUP =
-            new OperandType<>(
-                    "groupcheck",
-                    OpaqueType.create("kubernetes.authorization.GroupCheck"),
-                    GroupQuestion.class);
+            opaque("groupcheck", "kubernetes.authorization.GroupCheck", GroupQuestion.class);
     private static final OperandType<PathQuestion> PATH =
-            new OperandType<>(
-                    "pathcheck",
-                    OpaqueType.create("kubernetes.authorization.PathCheck"),
-                    PathQuestion.class);
+            opaque("pathcheck", "kubernetes.authorization.PathCheck", PathQuestion.class);
     private static final OperandType<Answer> DECISION =
-            new OperandType<>(
-                    "decision",
-                    OpaqueType.create("kubernetes.authorization.Decision"),
-                    Answer.class);
+            opaque("decision", "kubernetes.authorization.Decision", Answer.class);
 
     private AuthorizerFunctions() {}
 
-    private record PathQuestion(OfUser user, String path) {}
-
-    private record GroupQuestion(OfUser user, String group) {}
-
-    /// @param access its verb is empty
-    record ResourceQuestion(OfUser user, ResourceAccess access) {
+    private record PathQuestion(OfUser user, String path) {
         Answer check(String verb) {
-            return user.check()
-                    .onResource(
-                            user.user(),
-                            new ResourceAccess(
-                                    verb,
-                                    access.group(),
-                                    access.resource(),
-                                    access.subresource(),
-                                    access.namespace(),
-                                    access.name(),
-                                    access.fieldSelector(),
-                                    access.labelSelector()));
-        }
-
-        ResourceQuestion withSubresource(String subresource) {
-            return with(subresource, access.namespace(), access.name());
-        }
-
-        ResourceQuestion withNamespace(String namespace) {
-            return with(access.subresource(), namespace, access.name());
-        }
-
-        ResourceQuestion withName(String name) {
-            return with(access.subresource(), access.namespace(), name);
-        }
-
-        private ResourceQuestion with(String subresource, String namespace, String name) {
-            return new ResourceQuestion(
-                    user,
-                    new ResourceAccess(
-                            "",
-                            access.group(),
-                            access.resource(),
-                            subresource,
-                            namespace,
-                            name,
-                            access.fieldSelector(),
-                            access.labelSelector()));
-        }
-
-        ResourceQuestion withFields(String selector) {
-            return selecting(selector, access.labelSelector());
-        }
-
-        ResourceQuestion withLabels(String selector) {
-            return selecting(access.fieldSelector(), selector);
-        }
-
-        private ResourceQuestion selecting(String fields, String labels) {
-            return new ResourceQuestion(
-                    user,
-                    new ResourceAccess(
-                            "",
-                            access.group(),
-                            access.resource(),
-                            access.subresource(),
-                            access.namespace(),
-                            access.name(),
-                            fields,
-                            labels));
+            return user.check().onPath(user.user(), verb, path);
         }
     }
 
-    /// The value of `authorizer.requestResource`.
-    ///
-    /// @param access its verb is not used
-    public static Object requestResource(OfUser user, ResourceAccess access) {
-        return new ResourceQuestion(user, access);
+    private record GroupQuestion(OfUser user, String group) {
+        ResourceQuestion resource(String name) {
+            return new ResourceQuestion(
+                    user, Map.of("group", group, "resource", required("resource", name)));
+        }
+    }
+
+    /// @param attributes by the names of the functions that set them
+    private record ResourceQuestion(OfUser user, Map<String, String> attributes) {
+        ResourceQuestion with(String name, String value) {
+            Map<String, String> more = new HashMap<>(attributes);
+            more.put(name, value);
+            return new ResourceQuestion(user, more);
+        }
+
+        Answer check(String verb) {
+            var access =
+                    new ResourceAccess(
+                            verb,
+                            get("group"),
+                            get("resource"),
+                            get("subresource"),
+                            get("namespace"),
+                            get("name"),
+                            get("fieldSelector"),
+                            get("labelSelector"));
+            return user.check().onResource(user.user(), access);
+        }
+
+        private String get(String name) {
+            return attributes.getOrDefault(name, "");
+        }
+    }
+
+    /// The value of `authorizer.requestResource` for an `AdmissionRequest`.
+    public static Object requestResource(OfUser user, JsonNode request) {
+        JsonNode resource = request.path("requestResource");
+        return new ResourceQuestion(
+                user,
+                Map.of(
+                        "group",
+                        resource.path("group").asText(""),
+                        "resource",
+                        resource.path("resource").asText(""),
+                        "subresource",
+                        request.path("requestSubResource").asText(""),
+                        "namespace",
+                        request.path("namespace").asText(""),
+                        "name",
+                        request.path("name").asText("")));
     }
 
     static List<LibraryFunction> all() {
         return List.of(
-                LibraryFunction.member(
+                member(
                         USER,
                         "path",
                         TEXT,
                         PATH.type(),
                         (user, path) -> new PathQuestion(user, required("path", path))),
-                LibraryFunction.member(
-                        PATH,
-                        "check",
+                member(PATH, "check", TEXT, DECISION.type(), PathQuestion::check),
+                member(USER, "group", TEXT, GROUP.type(), GroupQuestion::new),
+                member(GROUP, "resource", TEXT, OBJECT.type(), GroupQuestion::resource),
+                setter("subresource"),
+                setter("namespace"),
+                setter("name"),
+                setter("fieldSelector"),
+                setter("labelSelector"),
+                member(OBJECT, "check", TEXT, DECISION.type(), ResourceQuestion::check),
+                member(DECISION, "allowed", BOOL, Answer::allowed),
+                member(DECISION, "reason", STRING, Answer::reason),
+                member(DECISION, "errored", BOOL, answer -> !answer.error().isEmpty()),
+                member(DECISION, "error", STRING, Answer::error),
+                member(
+                        USER,
+                        "serviceAccount",
                         TEXT,
-                        DECISION.type(),
-                        (asked, verb) ->
-                                asked.user()
-                                        .check()
-                                        .onPath(asked.user().user(), verb, asked.path())),
-                LibraryFunction.member(USER, "group", TEXT, GROUP.type(), GroupQuestion::new),
-                LibraryFunction.member(
-                        GROUP,
-                        "resource",
                         TEXT,
-                        OBJECT.type(),
-                        (asked, resource) ->
-                                new ResourceQuestion(
-                                        asked.user(),
-                                        new ResourceAccess(
-                                                "",
-                                                asked.group(),
-                                                required("resource", resource),
-                                                "",
-                                                "",
-                                                ""))),
-                LibraryFunction.member(
-                        OBJECT,
-                        "subresource",
-                        TEXT,
-                        OBJECT.type(),
-                        ResourceQuestion::withSubresource),
-                LibraryFunction.member(
-                        OBJECT, "namespace", TEXT, OBJECT.type(), ResourceQuestion::withNamespace),
-                LibraryFunction.member(
-                        OBJECT, "name", TEXT, OBJECT.type(), ResourceQuestion::withName),
-                LibraryFunction.member(
-                        OBJECT, "fieldSelector", TEXT, OBJECT.type(), ResourceQuestion::withFields),
-                LibraryFunction.member(
-                        OBJECT, "labelSelector", TEXT, OBJECT.type(), ResourceQuestion::withLabels),
-                LibraryFunction.member(
-                        OBJECT, "check", TEXT, DECISION.type(), ResourceQuestion::check),
-                LibraryFunction.member(DECISION, "allowed", SimpleType.BOOL, Answer::allowed),
-                LibraryFunction.member(DECISION, "reason", SimpleType.STRING, Answer::reason),
-                LibraryFunction.member(
-                        DECISION, "errored", SimpleType.BOOL, answer -> !answer.error().isEmpty()),
-                LibraryFunction.member(DECISION, "error", SimpleType.STRING, Answer::error),
-                serviceAccount());
+                        AUTHORIZER,
+                        AuthorizerFunctions::account));
     }
 
-    /// `authorizer.serviceAccount(namespace, name)`.
-    private static LibraryFunction serviceAccount() {
-        return LibraryFunction.member(
-                USER,
-                "serviceAccount",
-                TEXT,
-                TEXT,
-                AUTHORIZER,
-                (user, namespace, name) -> new OfUser(user.check(), account(namespace, name)));
+    /// A function that sets an attribute of a check.
+    private static LibraryFunction setter(String name) {
+        return member(OBJECT, name, TEXT, RESOURCE, (asked, value) -> asked.with(name, value));
     }
 
-    private static User account(String namespace, String name) {
+    private static OfUser account(OfUser user, String namespace, String name) {
         if (!NameRules.dnsSubdomain(name).isEmpty()) {
             throw new CallFailedException("Invalid service account name");
         }
         if (!NameRules.dnsLabel(namespace).isEmpty()) {
             throw new CallFailedException("Invalid service account namespace");
         }
-        return User.serviceAccount(namespace, name);
+        return new OfUser(user.check(), User.serviceAccount(namespace, name));
     }
 
     private static String required(String what, String text) {

@@ -1,5 +1,8 @@
 package io.leme.gateway.cel.library;
 
+import static dev.cel.common.types.SimpleType.STRING;
+import static io.leme.gateway.cel.library.LibraryFunction.global;
+import static io.leme.gateway.cel.library.LibraryFunction.member;
 import static io.leme.gateway.cel.library.OperandType.FORMAT;
 import static io.leme.gateway.cel.library.OperandType.TEXT;
 
@@ -7,7 +10,6 @@ import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.OptionalType;
-import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelFunctionBinding;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,20 +17,19 @@ import java.util.List;
 /// Kubernetes' format library: `format.NAME()`, `format.named('NAME')`, and `validate`, which
 /// returns the problems of a string, or none.
 final class FormatFunctions {
-    private static final CelType PROBLEMS = OptionalType.create(ListType.create(SimpleType.STRING));
+    private static final CelType PROBLEMS = OptionalType.create(ListType.create(STRING));
 
     private FormatFunctions() {}
 
     static List<LibraryFunction> all() {
         List<LibraryFunction> functions = new ArrayList<>();
         functions.add(
-                LibraryFunction.global(
+                global(
                         "format.named",
                         TEXT,
                         OptionalType.create(FORMAT.type()),
                         NamedFormat::named));
-        functions.add(
-                LibraryFunction.member(FORMAT, "validate", TEXT, PROBLEMS, NamedFormat::problems));
+        functions.add(member(FORMAT, "validate", TEXT, PROBLEMS, NamedFormat::problems));
         for (NamedFormat each : NamedFormat.values()) {
             functions.add(constant(each));
         }

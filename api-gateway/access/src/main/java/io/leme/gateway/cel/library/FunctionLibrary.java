@@ -1,5 +1,9 @@
 package io.leme.gateway.cel.library;
 
+import static dev.cel.common.types.SimpleType.BOOL;
+import static dev.cel.common.types.SimpleType.STRING;
+import static io.leme.gateway.cel.library.LibraryFunction.global;
+import static io.leme.gateway.cel.library.LibraryFunction.member;
 import static io.leme.gateway.cel.library.OperandType.TEXT;
 import static io.leme.gateway.cel.library.OperandType.URL;
 
@@ -7,10 +11,11 @@ import dev.cel.bundle.CelBuilder;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
 import dev.cel.common.types.MapType;
-import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelFunctionBinding;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.format.RequestUri;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// All functions that Kubernetes adds to CEL.
@@ -29,20 +34,26 @@ public final class FunctionLibrary {
                             .toList());
 
     private static final List<LibraryFunction> OF_REQUESTS =
-            LibraryFunction.mergeOverloads(
-                    Stream.concat(
-                                    AuthorizerFunctions.all().stream(),
-                                    Stream.of(
-                                            LibraryFunction.global(
-                                                    "jsonpatch.escapeKey",
-                                                    OperandType.TEXT,
-                                                    SimpleType.STRING,
-                                                    key ->
-                                                            key.replace("~", "~0")
-                                                                    .replace("/", "~1"))))
-                            .toList());
+            LibraryFunction.mergeOverloads(AuthorizerFunctions.all());
+
+    private static final LibraryFunction ESCAPE_KEY =
+            global(
+                    "jsonpatch.escapeKey",
+                    TEXT,
+                    STRING,
+                    key -> key.replace("~", "~0").replace("/", "~1"));
 
     private FunctionLibrary() {}
+
+    /// For variables; empty if the text is not a quantity.
+    public static Optional<Object> quantity(String text) {
+        return Quantity.amount(text).map(QuantityFunctions.Amount::of);
+    }
+
+    /// For variables; empty if the text is not a semantic version.
+    public static Optional<Object> version(String text) {
+        return SemanticVersion.parse(text, false).map(Object.class::cast);
+    }
 
     /// Declares the functions for the checker, and binds them for the evaluation.
     public static void addTo(CelBuilder builder) {
@@ -52,6 +63,7 @@ public final class FunctionLibrary {
     /// Adds the functions that only webhooks and policies have.
     public static void addForRequests(CelBuilder builder) {
         add(OF_REQUESTS, builder);
+        add(List.of(ESCAPE_KEY), builder);
     }
 
     private static void add(List<LibraryFunction> functions, CelBuilder builder) {
@@ -63,25 +75,23 @@ public final class FunctionLibrary {
         }
     }
 
-    /// Kubernetes' URL library for absolute URIs and absolute paths: `url` and `isURL`, and the getters
-    /// of their parts.
+    /// Kubernetes' URL library for absolute URIs and absolute paths: `url` and `isURL`, and the
+    /// getters of their parts.
     static final class UrlFunctions {
-        private static final CelType PARAMETERS =
-                MapType.create(SimpleType.STRING, ListType.create(SimpleType.STRING));
+        private static final CelType PARAMETERS = MapType.create(STRING, ListType.create(STRING));
 
         private UrlFunctions() {}
 
         static List<LibraryFunction> all() {
             return List.of(
-                    LibraryFunction.global("url", TEXT, URL.type(), UrlFunctions::url),
-                    LibraryFunction.global(
-                            "isURL", TEXT, SimpleType.BOOL, text -> RequestUri.parse(text).isPresent()),
-                    LibraryFunction.member(URL, "getScheme", SimpleType.STRING, RequestUri::scheme),
-                    LibraryFunction.member(URL, "getHost", SimpleType.STRING, RequestUri::authority),
-                    LibraryFunction.member(URL, "getHostname", SimpleType.STRING, RequestUri::hostname),
-                    LibraryFunction.member(URL, "getPort", SimpleType.STRING, RequestUri::port),
-                    LibraryFunction.member(URL, "getEscapedPath", SimpleType.STRING, RequestUri::path),
-                    LibraryFunction.member(URL, "getQuery", PARAMETERS, RequestUri::parameters));
+                    global("url", TEXT, URL.type(), UrlFunctions::url),
+                    global("isURL", TEXT, BOOL, text -> RequestUri.parse(text).isPresent()),
+                    member(URL, "getScheme", STRING, RequestUri::scheme),
+                    member(URL, "getHost", STRING, RequestUri::authority),
+                    member(URL, "getHostname", STRING, RequestUri::hostname),
+                    member(URL, "getPort", STRING, RequestUri::port),
+                    member(URL, "getEscapedPath", STRING, RequestUri::path),
+                    member(URL, "getQuery", PARAMETERS, RequestUri::parameters));
         }
 
         private static RequestUri url(String text) {

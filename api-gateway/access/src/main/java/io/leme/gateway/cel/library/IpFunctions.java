@@ -1,10 +1,14 @@
 package io.leme.gateway.cel.library;
 
+import static dev.cel.common.types.SimpleType.BOOL;
+import static dev.cel.common.types.SimpleType.INT;
+import static dev.cel.common.types.SimpleType.STRING;
+import static io.leme.gateway.cel.library.LibraryFunction.global;
+import static io.leme.gateway.cel.library.LibraryFunction.member;
 import static io.leme.gateway.cel.library.OperandType.ADDRESS;
 import static io.leme.gateway.cel.library.OperandType.NETWORK;
 import static io.leme.gateway.cel.library.OperandType.TEXT;
 
-import dev.cel.common.types.SimpleType;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.format.IpNetwork;
 import java.util.List;
@@ -25,70 +29,44 @@ final class IpFunctions {
 
     private static List<LibraryFunction> addresses() {
         return List.of(
-                LibraryFunction.global("ip", TEXT, ADDRESS.type(), IpFunctions::address),
-                LibraryFunction.global(
-                        "isIP", TEXT, SimpleType.BOOL, text -> IpAddress.parse(text).isPresent()),
-                LibraryFunction.global(
-                        "ip.isCanonical",
-                        TEXT,
-                        SimpleType.BOOL,
-                        text -> address(text).toString().equals(text)),
-                LibraryFunction.global("string", ADDRESS, SimpleType.STRING, IpAddress::toString),
-                LibraryFunction.member(
-                        ADDRESS, "family", SimpleType.INT, address -> (long) address.family()),
-                LibraryFunction.member(
-                        ADDRESS,
-                        "isUnspecified",
-                        SimpleType.BOOL,
-                        address -> address.address().isAnyLocalAddress()),
-                LibraryFunction.member(
-                        ADDRESS,
-                        "isLoopback",
-                        SimpleType.BOOL,
-                        address -> address.address().isLoopbackAddress()),
-                LibraryFunction.member(
-                        ADDRESS,
-                        "isLinkLocalMulticast",
-                        SimpleType.BOOL,
-                        address -> address.address().isMCLinkLocal()),
-                LibraryFunction.member(
+                global("ip", TEXT, ADDRESS.type(), IpFunctions::address),
+                global("isIP", TEXT, BOOL, text -> IpAddress.parse(text).isPresent()),
+                global("ip.isCanonical", TEXT, BOOL, text -> address(text).toString().equals(text)),
+                global("string", ADDRESS, STRING, IpAddress::toString),
+                member(ADDRESS, "family", INT, ip -> (long) ip.family()),
+                member(ADDRESS, "isUnspecified", BOOL, ip -> ip.address().isAnyLocalAddress()),
+                member(ADDRESS, "isLoopback", BOOL, ip -> ip.address().isLoopbackAddress()),
+                member(ADDRESS, "isLinkLocalMulticast", BOOL, ip -> ip.address().isMCLinkLocal()),
+                member(
                         ADDRESS,
                         "isLinkLocalUnicast",
-                        SimpleType.BOOL,
-                        address -> address.address().isLinkLocalAddress()),
-                LibraryFunction.member(
-                        ADDRESS, "isGlobalUnicast", SimpleType.BOOL, IpAddress::isGlobalUnicast));
+                        BOOL,
+                        ip -> ip.address().isLinkLocalAddress()),
+                member(ADDRESS, "isGlobalUnicast", BOOL, IpAddress::isGlobalUnicast));
     }
 
     private static List<LibraryFunction> networks() {
         return List.of(
-                LibraryFunction.global("cidr", TEXT, NETWORK.type(), IpFunctions::network),
-                LibraryFunction.global(
-                        "isCIDR", TEXT, SimpleType.BOOL, text -> IpNetwork.parse(text).isPresent()),
-                LibraryFunction.global("string", NETWORK, SimpleType.STRING, IpNetwork::toString),
-                LibraryFunction.member(
-                        NETWORK, "containsIP", ADDRESS, SimpleType.BOOL, IpNetwork::contains),
-                LibraryFunction.member(
+                global("cidr", TEXT, NETWORK.type(), IpFunctions::network),
+                global("isCIDR", TEXT, BOOL, text -> IpNetwork.parse(text).isPresent()),
+                global("string", NETWORK, STRING, IpNetwork::toString),
+                member(NETWORK, "containsIP", ADDRESS, BOOL, IpNetwork::contains),
+                member(
                         NETWORK,
                         "containsIP",
                         TEXT,
-                        SimpleType.BOOL,
+                        BOOL,
                         (network, text) -> network.contains(address(text))),
-                LibraryFunction.member(
-                        NETWORK, "containsCIDR", NETWORK, SimpleType.BOOL, IpNetwork::contains),
-                LibraryFunction.member(
+                member(NETWORK, "containsCIDR", NETWORK, BOOL, IpNetwork::contains),
+                member(
                         NETWORK,
                         "containsCIDR",
                         TEXT,
-                        SimpleType.BOOL,
+                        BOOL,
                         (network, text) -> network.contains(network(text))),
-                LibraryFunction.member(NETWORK, "ip", ADDRESS.type(), IpNetwork::address),
-                LibraryFunction.member(NETWORK, "masked", NETWORK.type(), IpNetwork::masked),
-                LibraryFunction.member(
-                        NETWORK,
-                        "prefixLength",
-                        SimpleType.INT,
-                        network -> (long) network.prefixLength()));
+                member(NETWORK, "ip", ADDRESS.type(), IpNetwork::address),
+                member(NETWORK, "masked", NETWORK.type(), IpNetwork::masked),
+                member(NETWORK, "prefixLength", INT, network -> (long) network.prefixLength()));
     }
 
     private static IpAddress address(String text) {

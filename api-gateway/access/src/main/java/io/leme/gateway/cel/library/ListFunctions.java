@@ -1,24 +1,29 @@
 package io.leme.gateway.cel.library;
 
-import com.google.errorprone.annotations.Immutable;
-import dev.cel.common.CelFunctionDecl;
-import dev.cel.common.CelOverloadDecl;
+import static dev.cel.common.types.SimpleType.BOOL;
+import static dev.cel.common.types.SimpleType.INT;
+import static io.leme.gateway.cel.library.LibraryFunction.global;
+import static io.leme.gateway.cel.library.LibraryFunction.member;
+import static io.leme.gateway.cel.library.OperandType.INTEGER;
+
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.ListType;
-import dev.cel.common.types.SimpleType;
 import dev.cel.common.types.TypeParamType;
-import dev.cel.runtime.CelFunctionBinding;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BiPredicate;
 import java.util.stream.LongStream;
 
 /// Kubernetes' list library: `isSorted`, `sum`, `min`, `max`, `indexOf`, `lastIndexOf`; and
 /// `lists.range`.
 final class ListFunctions {
     private static final CelType ELEMENT = TypeParamType.create("T");
-    private static final CelType LIST = ListType.create(ELEMENT);
+    private static final OperandType<Object> ITEM =
+            new OperandType<>("item", ELEMENT, Object.class);
+
+    @SuppressWarnings("rawtypes") // A class literal has no type arguments.
+    private static final OperandType<List> LIST =
+            new OperandType<>("list", ListType.create(ELEMENT), List.class);
 
     /// The cost limit of an expression; in Kubernetes each element of a range costs one.
     private static final long MAX_RANGE = 1_000_000;
@@ -27,49 +32,18 @@ final class ListFunctions {
 
     static List<LibraryFunction> all() {
         return List.of(
-                ofList("isSorted", SimpleType.BOOL, ListFunctions::isSorted),
-                ofList("sum", ELEMENT, ListFunctions::sum),
-                ofList("min", ELEMENT, list -> extreme("min", list, (a, b) -> compare(a, b) < 0)),
-                ofList("max", ELEMENT, list -> extreme("max", list, (a, b) -> compare(a, b) > 0)),
-                LibraryFunction.global(
-                        "lists.range",
-                        new OperandType<>("int", SimpleType.INT, Long.class),
-                        ListType.create(SimpleType.INT),
-                        ListFunctions::range),
-                position("indexOf", List::indexOf),
-                position("lastIndexOf", List::lastIndexOf));
-    }
-
-    @Immutable
-    private interface OfList {
-        Object of(List<?> list);
-    }
-
-    @Immutable
-    private interface Position {
-        int of(List<?> list, Object element);
-    }
-
-    private static LibraryFunction ofList(String name, CelType result, OfList function) {
-        String overload = "list_" + name;
-        return new LibraryFunction(
-                CelFunctionDecl.newFunctionDeclaration(
-                        name, CelOverloadDecl.newMemberOverload(overload, result, LIST)),
-                List.of(CelFunctionBinding.from(overload, List.class, function::of)));
-    }
-
-    private static LibraryFunction position(String name, Position function) {
-        String overload = "list_" + name;
-        return new LibraryFunction(
-                CelFunctionDecl.newFunctionDeclaration(
-                        name,
-                        CelOverloadDecl.newMemberOverload(overload, SimpleType.INT, LIST, ELEMENT)),
-                List.of(
-                        CelFunctionBinding.from(
-                                overload,
-                                List.class,
-                                Object.class,
-                                (list, element) -> (long) function.of(list, element))));
+                member(LIST, "isSorted", BOOL, ListFunctions::isSorted),
+                member(LIST, "sum", ELEMENT, ListFunctions::sum),
+                member(LIST, "min", ELEMENT, list -> extreme("min", list, -1)),
+                member(LIST, "max", ELEMENT, list -> extreme("max", list, 1)),
+                global("lists.range", INTEGER, ListType.create(INT), ListFunctions::range),
+                member(LIST, "indexOf", ITEM, INT, (all, item) -> (long) all.indexOf(item)),
+                member(
+                        LIST,
+                        "lastIndexOf",
+                        ITEM,
+                        INT,
+                        (all, item) -> (long) all.lastIndexOf(item)));
     }
 
     private static List<Long> range(long size) {
@@ -105,13 +79,14 @@ final class ListFunctions {
         };
     }
 
-    private static Object extreme(String name, List<?> list, BiPredicate<Object, Object> better) {
+    /// @param sign -1 for the minimum, 1 for the maximum
+    private static Object extreme(String name, List<?> list, int sign) {
         if (list.isEmpty()) {
             throw new CallFailedException(name + " called on empty list");
         }
         Object best = list.getFirst();
         for (Object each : list) {
-            best = better.test(each, best) ? each : best;
+            best = Integer.signum(compare(each, best)) == sign ? each : best;
         }
         return best;
     }

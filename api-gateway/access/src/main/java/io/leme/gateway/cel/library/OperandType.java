@@ -15,6 +15,7 @@ import io.leme.machinery.meta.format.RequestUri;
 record OperandType<A>(String name, CelType type, Class<A> valueClass) {
     static final OperandType<String> TEXT =
             new OperandType<>("string", SimpleType.STRING, String.class);
+    static final OperandType<Long> INTEGER = new OperandType<>("int", SimpleType.INT, Long.class);
     static final OperandType<IpAddress> ADDRESS = opaque("ip", "net.IP", IpAddress.class);
     static final OperandType<IpNetwork> NETWORK = opaque("cidr", "net.CIDR", IpNetwork.class);
     static final OperandType<RequestUri> URL = opaque("url", "kubernetes.URL", RequestUri.class);
@@ -23,7 +24,7 @@ record OperandType<A>(String name, CelType type, Class<A> valueClass) {
     static final OperandType<SemanticVersion> VERSION =
             opaque("semver", "kubernetes.Semver", SemanticVersion.class);
 
-    private static <A> OperandType<A> opaque(String name, String type, Class<A> valueClass) {
+    static <A> OperandType<A> opaque(String name, String type, Class<A> valueClass) {
         return new OperandType<>(name, OpaqueType.create(type), valueClass);
     }
 }

@@ -1,12 +1,14 @@
 package io.leme.gateway.cel.library;
 
-import com.google.errorprone.annotations.Immutable;
-import dev.cel.common.CelFunctionDecl;
-import dev.cel.common.CelOverloadDecl;
+import static dev.cel.common.types.SimpleType.BOOL;
+import static dev.cel.common.types.SimpleType.DOUBLE;
+import static dev.cel.common.types.SimpleType.INT;
+import static io.leme.gateway.cel.library.LibraryFunction.global;
+import static io.leme.gateway.cel.library.LibraryFunction.member;
+import static io.leme.gateway.cel.library.OperandType.INTEGER;
+import static io.leme.gateway.cel.library.OperandType.TEXT;
+
 import dev.cel.common.types.CelType;
-import dev.cel.common.types.OpaqueType;
-import dev.cel.common.types.SimpleType;
-import dev.cel.runtime.CelFunctionBinding;
 import io.leme.machinery.meta.format.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
@@ -17,7 +19,8 @@ import java.util.List;
 final class QuantityFunctions {
     private static final String FORM = "^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$";
 
-    private static final CelType AMOUNT = OpaqueType.create("kubernetes.Quantity");
+    private static final OperandType<Amount> AMOUNT =
+            OperandType.opaque("quantity", "kubernetes.Quantity", Amount.class);
 
     private QuantityFunctions() {}
 
@@ -28,41 +31,36 @@ final class QuantityFunctions {
         static Amount of(BigDecimal number) {
             return new Amount(number.stripTrailingZeros());
         }
-    }
 
-    @Immutable
-    private interface OfText {
-        Object of(String text);
-    }
+        long compare(Amount other) {
+            return number.compareTo(other.number);
+        }
 
-    @Immutable
-    private interface OfAmount {
-        Object of(BigDecimal number);
-    }
+        Amount plus(BigDecimal other) {
+            return of(number.add(other));
+        }
 
-    @Immutable
-    private interface OfTwo {
-        Object of(BigDecimal first, BigDecimal second);
-    }
-
-    @Immutable
-    private interface Sum {
-        BigDecimal of(BigDecimal first, BigDecimal second);
+        Amount minus(BigDecimal other) {
+            return of(number.subtract(other));
+        }
     }
 
     static List<LibraryFunction> all() {
+        CelType type = AMOUNT.type();
         return List.of(
-                ofText("quantity", AMOUNT, QuantityFunctions::parse),
-                ofText("isQuantity", SimpleType.BOOL, text -> Quantity.amount(text).isPresent()),
-                ofAmount("sign", SimpleType.INT, number -> (long) number.signum()),
-                ofAmount("isInteger", SimpleType.BOOL, QuantityFunctions::isInteger),
-                ofAmount("asInteger", SimpleType.INT, QuantityFunctions::asInteger),
-                ofAmount("asApproximateFloat", SimpleType.DOUBLE, BigDecimal::doubleValue),
-                ofTwo("compareTo", SimpleType.INT, (a, b) -> (long) a.compareTo(b)),
-                ofTwo("isGreaterThan", SimpleType.BOOL, (a, b) -> a.compareTo(b) > 0),
-                ofTwo("isLessThan", SimpleType.BOOL, (a, b) -> a.compareTo(b) < 0),
-                sum("add", BigDecimal::add),
-                sum("sub", BigDecimal::subtract));
+                global("quantity", TEXT, type, QuantityFunctions::parse),
+                global("isQuantity", TEXT, BOOL, text -> Quantity.amount(text).isPresent()),
+                member(AMOUNT, "sign", INT, a -> (long) a.number.signum()),
+                member(AMOUNT, "isInteger", BOOL, a -> isInteger(a.number)),
+                member(AMOUNT, "asInteger", INT, a -> asInteger(a.number)),
+                member(AMOUNT, "asApproximateFloat", DOUBLE, a -> a.number.doubleValue()),
+                member(AMOUNT, "compareTo", AMOUNT, INT, Amount::compare),
+                member(AMOUNT, "isGreaterThan", AMOUNT, BOOL, (a, b) -> a.compare(b) > 0),
+                member(AMOUNT, "isLessThan", AMOUNT, BOOL, (a, b) -> a.compare(b) < 0),
+                member(AMOUNT, "add", AMOUNT, type, (a, b) -> a.plus(b.number)),
+                member(AMOUNT, "add", INTEGER, type, (a, b) -> a.plus(BigDecimal.valueOf(b))),
+                member(AMOUNT, "sub", AMOUNT, type, (a, b) -> a.minus(b.number)),
+                member(AMOUNT, "sub", INTEGER, type, (a, b) -> a.minus(BigDecimal.valueOf(b))));
     }
 
     private static Object parse(String text) {
@@ -86,60 +84,5 @@ final class QuantityFunctions {
 
     private static boolean isInteger(BigDecimal number) {
         return number.scale() <= 0 && number.toBigInteger().bitLength() < Long.SIZE;
-    }
-
-    private static LibraryFunction ofText(String name, CelType result, OfText function) {
-        String overload = "string_" + name;
-        return new LibraryFunction(
-                CelFunctionDecl.newFunctionDeclaration(
-                        name,
-                        CelOverloadDecl.newGlobalOverload(overload, result, SimpleType.STRING)),
-                List.of(CelFunctionBinding.from(overload, String.class, function::of)));
-    }
-
-    private static LibraryFunction ofAmount(String name, CelType result, OfAmount function) {
-        String overload = "quantity_" + name;
-        return new LibraryFunction(
-                CelFunctionDecl.newFunctionDeclaration(
-                        name, CelOverloadDecl.newMemberOverload(overload, result, AMOUNT)),
-                List.of(
-                        CelFunctionBinding.from(
-                                overload, Amount.class, amount -> function.of(amount.number()))));
-    }
-
-    private static LibraryFunction ofTwo(String name, CelType result, OfTwo function) {
-        String overload = "quantity_" + name;
-        return new LibraryFunction(
-                CelFunctionDecl.newFunctionDeclaration(
-                        name, CelOverloadDecl.newMemberOverload(overload, result, AMOUNT, AMOUNT)),
-                List.of(
-                        CelFunctionBinding.from(
-                                overload,
-                                Amount.class,
-                                Amount.class,
-                                (a, b) -> function.of(a.number(), b.number()))));
-    }
-
-    /// Declares an operation whose second operand is a quantity or an integer.
-    private static LibraryFunction sum(String name, Sum sum) {
-        String ofAmounts = "quantity_" + name;
-        String ofNumber = "quantity_" + name + "_int";
-        return new LibraryFunction(
-                CelFunctionDecl.newFunctionDeclaration(
-                        name,
-                        CelOverloadDecl.newMemberOverload(ofAmounts, AMOUNT, AMOUNT, AMOUNT),
-                        CelOverloadDecl.newMemberOverload(
-                                ofNumber, AMOUNT, AMOUNT, SimpleType.INT)),
-                List.of(
-                        CelFunctionBinding.from(
-                                ofAmounts,
-                                Amount.class,
-                                Amount.class,
-                                (a, b) -> Amount.of(sum.of(a.number(), b.number()))),
-                        CelFunctionBinding.from(
-                                ofNumber,
-                                Amount.class,
-                                Long.class,
-                                (a, b) -> Amount.of(sum.of(a.number(), BigDecimal.valueOf(b))))));
     }
 }

@@ -17,15 +17,7 @@ record SemanticVersion(List<BigInteger> numbers, List<String> preRelease)
     private static final String IDENTIFIER = "(?:0|[1-9][0-9]*|[0-9]*[a-zA-Z-][0-9a-zA-Z-]*)";
     private static final String BUILD = "[0-9a-zA-Z-]+";
     private static final String REST =
-            "(?:-("
-                    + IDENTIFIER
-                    + "(?:\\."
-                    + IDENTIFIER
-                    + ")*))?(?:\\+"
-                    + BUILD
-                    + "(?:\\."
-                    + BUILD
-                    + ")*)?";
+            "(?:-(%1$s(?:\\.%1$s)*))?(?:\\+%2$s(?:\\.%2$s)*)?".formatted(IDENTIFIER, BUILD);
     private static final Pattern STRICT =
             Pattern.compile(NUMBER + "\\." + NUMBER + "\\." + NUMBER + REST);
     private static final Pattern TOLERANT =

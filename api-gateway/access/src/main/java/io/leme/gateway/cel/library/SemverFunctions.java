@@ -1,11 +1,15 @@
 package io.leme.gateway.cel.library;
 
+import static dev.cel.common.types.SimpleType.BOOL;
+import static dev.cel.common.types.SimpleType.INT;
+import static dev.cel.common.types.SimpleType.STRING;
+import static io.leme.gateway.cel.library.LibraryFunction.global;
+import static io.leme.gateway.cel.library.LibraryFunction.member;
 import static io.leme.gateway.cel.library.OperandType.TEXT;
 import static io.leme.gateway.cel.library.OperandType.VERSION;
 
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.types.CelType;
-import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelFunctionBinding;
 import dev.cel.runtime.CelFunctionOverload;
 import java.util.List;
@@ -21,41 +25,26 @@ final class SemverFunctions {
 
     static List<LibraryFunction> all() {
         return List.of(
-                LibraryFunction.global(
-                        "semver", TEXT, VERSION.type(), text -> version(text, false)),
+                global("semver", TEXT, VERSION.type(), text -> version(text, false)),
                 tolerant("semver", VERSION.type(), SemverFunctions::version),
-                LibraryFunction.global(
-                        "isSemver", TEXT, SimpleType.BOOL, text -> isVersion(text, false)),
-                tolerant("isSemver", SimpleType.BOOL, SemverFunctions::isVersion),
+                global("isSemver", TEXT, BOOL, text -> isVersion(text, false)),
+                tolerant("isSemver", BOOL, SemverFunctions::isVersion),
                 number("major", 0),
                 number("minor", 1),
                 number("patch", 2),
-                LibraryFunction.member(
+                member(
                         VERSION,
                         "compareTo",
                         VERSION,
-                        SimpleType.INT,
+                        INT,
                         (a, b) -> (long) Integer.signum(a.compareTo(b))),
-                LibraryFunction.member(
-                        VERSION,
-                        "isLessThan",
-                        VERSION,
-                        SimpleType.BOOL,
-                        (a, b) -> a.compareTo(b) < 0),
-                LibraryFunction.member(
-                        VERSION,
-                        "isGreaterThan",
-                        VERSION,
-                        SimpleType.BOOL,
-                        (a, b) -> a.compareTo(b) > 0));
+                member(VERSION, "isLessThan", VERSION, BOOL, (a, b) -> a.compareTo(b) < 0),
+                member(VERSION, "isGreaterThan", VERSION, BOOL, (a, b) -> a.compareTo(b) > 0));
     }
 
     private static LibraryFunction number(String name, int position) {
-        return LibraryFunction.member(
-                VERSION,
-                name,
-                SimpleType.INT,
-                version -> version.numbers().get(position).longValueExact());
+        return member(
+                VERSION, name, INT, version -> version.numbers().get(position).longValueExact());
     }
 
     private static LibraryFunction tolerant(
@@ -63,8 +52,7 @@ final class SemverFunctions {
         String overload = name + "_string_bool";
         return LibraryFunction.of(
                 name,
-                CelOverloadDecl.newGlobalOverload(
-                        overload, result, SimpleType.STRING, SimpleType.BOOL),
+                CelOverloadDecl.newGlobalOverload(overload, result, STRING, BOOL),
                 CelFunctionBinding.from(overload, String.class, Boolean.class, body));
     }
 

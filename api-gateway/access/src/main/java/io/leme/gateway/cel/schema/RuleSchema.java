@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.TextList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// An OpenAPI schema as CEL expressions see it.
 ///
@@ -97,15 +97,11 @@ public record RuleSchema(
         for (String field : List.of("name", "generateName")) {
             named.putObject(field).put("type", "string");
         }
-        named.setAll(objectOrEmpty(properties.path(METADATA).path(PROPERTIES)));
+        properties.path(METADATA).path(PROPERTIES).forEachEntry(named::set);
         all.set(METADATA, metadata);
         all.putObject("apiVersion").put("type", "string");
         all.putObject("kind").put("type", "string");
         return all;
-    }
-
-    private static ObjectNode objectOrEmpty(JsonNode node) {
-        return node instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode();
     }
 
     private static Shape shape(JsonNode node) {
@@ -158,7 +154,7 @@ public record RuleSchema(
         if (!node.path("x-kubernetes-list-type").asText("").equals("map")) {
             return List.of();
         }
-        return texts(node.path("x-kubernetes-list-map-keys")).toList();
+        return TextList.of(node.path("x-kubernetes-list-map-keys"));
     }
 
     /// The OpenAPI type, for error messages.
@@ -176,9 +172,5 @@ public record RuleSchema(
         return !rules().isEmpty()
                 || properties.values().stream().anyMatch(RuleSchema::hasRules)
                 || items.stream().anyMatch(RuleSchema::hasRules);
-    }
-
-    private static Stream<String> texts(JsonNode list) {
-        return list.valueStream().map(each -> each.asText(""));
     }
 }

@@ -26,19 +26,11 @@ import java.util.Set;
 ///
 /// A read costs nothing more while nobody looks. A watch is always prepared, because somebody may
 /// look while it lasts.
-public final class StoresHandler implements Handler {
+///
+/// @param routes the end of the handler chain
+public record StoresHandler(StoreSources sources, StoreResource resource, Handler routes)
+        implements Handler {
     private static final Set<String> STORED_SUBRESOURCES = Set.of("", "status", "scale");
-
-    private final StoreSources sources;
-    private final StoreResource resource;
-    private final Handler routes;
-
-    /// @param routes the end of the handler chain
-    public StoresHandler(StoreSources sources, StoreResource resource, Handler routes) {
-        this.sources = sources;
-        this.resource = resource;
-        this.routes = routes;
-    }
 
     @Override
     public Reply handle(Exchange exchange) {

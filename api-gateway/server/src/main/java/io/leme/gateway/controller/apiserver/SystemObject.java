@@ -1,7 +1,8 @@
 package io.leme.gateway.controller.apiserver;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.controller.ControllerWrites;
+import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -66,16 +67,9 @@ record SystemObject(Resource resource, NamespacedName name) {
     /// @param change is repeated if another server has written the object meanwhile
     /// @return its state, read only
     ObjectNode maintain(Consumer<ObjectNode> change) {
-        ObjectPatch patch =
-                current -> {
-                    ObjectNode changed = current.deepCopy();
-                    change.accept(changed);
-                    return changed;
-                };
+        ObjectPatch patch = ControllerWrites.editing(change);
         ObjectNode stored = ensure(change);
-        ObjectNode wanted = stored.deepCopy();
-        change.accept(wanted);
-        return wanted.equals(stored)
+        return patch.apply(stored).equals(stored)
                 ? stored
                 : resource.patch(RequestContext.GATEWAY, name, "", patch, WriteOptions.DEFAULT)
                         .object()
@@ -85,18 +79,12 @@ record SystemObject(Resource resource, NamespacedName name) {
     /// Deletes the object unless it has changed since this state.
     void delete(ObjectNode state) {
         long version = Long.parseLong(ObjectMeta.of(state).resourceVersion());
-        try {
-            resource.delete(RequestContext.GATEWAY, name, ApiDeleteOptions.DEFAULT.at(version));
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
-        }
+        ControllerWrites.delete(
+                resource, RequestContext.GATEWAY, name, ApiDeleteOptions.DEFAULT.at(version));
     }
 
     ObjectNode blank() {
         GroupVersionKind kind = resource.definition().kind();
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
-        object.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
-        ObjectMeta.of(object).set("name", name.name());
-        return object;
+        return SystemObjectsBootstrap.object(kind.apiVersion(), kind.kind(), name.name());
     }
 }

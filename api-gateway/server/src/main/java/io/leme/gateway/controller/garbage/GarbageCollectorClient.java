@@ -9,6 +9,7 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
@@ -115,11 +116,7 @@ final class GarbageCollectorClient {
                         Long.toString(node.resourceVersion()),
                         Optional.empty(),
                         Optional.of(policy));
-        try {
-            currentResource(node).delete(COLLECTOR, node.name(), options);
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
-        }
+        ControllerWrites.delete(currentResource(node), COLLECTOR, node.name(), options);
     }
 
     /// Removes the reference to an owner from a dependent.
@@ -163,19 +160,14 @@ final class GarbageCollectorClient {
 
     /// Changes the object if it still has the uid of the node.
     private void change(OwnerGraphNode node, Consumer<ObjectNode> edit) {
+        ObjectPatch patch =
+                ControllerWrites.editing(object -> {
+                    requireSame(node, object);
+                    edit.accept(object);
+                });
         try {
             currentResource(node)
-                    .patch(
-                            COLLECTOR,
-                            node.name(),
-                            "",
-                            current -> {
-                                requireSame(node, current);
-                                ObjectNode object = current.deepCopy();
-                                edit.accept(object);
-                                return object;
-                            },
-                            ControllerWrites.OPTIONS);
+                    .patch(COLLECTOR, node.name(), "", patch, ControllerWrites.OPTIONS);
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
         }

@@ -6,6 +6,7 @@ import io.leme.client.LemeClient;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.memory.MemoryKind;
@@ -15,14 +16,18 @@ import io.leme.gateway.storage.etcd.KeyJournal;
 import io.leme.gateway.storage.etcd.KeyRestorer;
 import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.machinery.clock.WaitLimit;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.workqueue.WorkGate;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -289,6 +294,49 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
             snapshots.remove(name, this);
             journal.close();
             var _ = charge(-state.bytes());
+        }
+    }
+
+    /// The kind `ClusterReset`. Creating one resets the cluster to the snapshot of its name. Like a
+    /// review, it is answered and not kept.
+    private static final class ResetResource implements Resource {
+        private final ResourceDefinition definition =
+                MemoryResource.describe("clusterresets", "ClusterReset").verbs("create").build();
+
+        private final ClusterSnapshots snapshots;
+
+        ResetResource(ClusterSnapshots snapshots) {
+            this.snapshots = snapshots;
+        }
+
+        @Override
+        public ResourceDefinition definition() {
+            return definition;
+        }
+
+        @Override
+        public ApiObject create(
+                RequestContext context, String namespace, ObjectNode object, WriteOptions options) {
+            List<FieldError> errors = new ArrayList<>();
+            var root = new StrictField("", object, errors::add);
+            root.only("apiVersion", "kind", "metadata");
+            StrictField field = root.at("metadata").at("name");
+            String name = field.text();
+            if (name.isEmpty()) {
+                field.required("the name of a ClusterSnapshot");
+            }
+            if (!errors.isEmpty()) {
+                throw ApiErrors.invalid(definition.kind().groupKind(), name, errors);
+            }
+            if (options.dryRun()) {
+                snapshots.requireRestorable(name);
+            } else {
+                KeyRestorer.Restored restored = snapshots.reset(name);
+                object.putObject("status")
+                        .put("revision", restored.revision())
+                        .put("changedObjects", restored.keys());
+            }
+            return ApiObject.own(object, 0);
         }
     }
 }
