@@ -3,7 +3,7 @@ package io.leme.gateway.audit;
 import java.util.List;
 import java.util.Optional;
 
-/// What is known of a request before its caller is.
+/// The attributes of a request that are known before authentication.
 ///
 /// @param uri path and query as received
 /// @param path decoded, without the query

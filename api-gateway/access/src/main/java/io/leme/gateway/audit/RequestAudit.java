@@ -26,8 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Collects what becomes known of one request, and records its events. It takes only what the level
-/// of the request asks for.
+/// Collects the data of one request that its audit level requires, and records its events.
 ///
 /// Threads: one at a time.
 public final class RequestAudit {

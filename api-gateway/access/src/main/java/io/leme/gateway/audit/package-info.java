@@ -7,8 +7,6 @@
 ///
 /// Invariants: an event is one line, whatever the caller has sent. It contains no credentials of
 /// the caller. Every event that is lost is counted.
-///
-/// Used by the handler chain, and for requests from within the process.
 @NullMarked
 package io.leme.gateway.audit;
 

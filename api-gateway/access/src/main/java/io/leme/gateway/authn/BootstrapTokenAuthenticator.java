@@ -46,7 +46,7 @@ public record BootstrapTokenAuthenticator(
         Optional<List<String>> groups = groups(SecretData.get(secret.get(), "auth-extra-groups"));
         if (groups.isEmpty()) {
             return new AuthenticationResult.Refused(
-                    "the secret of the bootstrap token has groups that no bootstrapper may have");
+                    "the secret of the bootstrap token has groups outside system:bootstrappers");
         }
         return new AuthenticationResult.Known(
                 User.authenticated("system:bootstrap:" + id, "", groups.get()), audiences);

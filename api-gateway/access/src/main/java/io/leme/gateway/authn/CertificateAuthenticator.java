@@ -75,7 +75,7 @@ public final class CertificateAuthenticator implements Authenticator {
             return verdict;
         } catch (GeneralSecurityException e) {
             return new AuthenticationResult.Refused(
-                    "the certificate is not good: " + e.getMessage());
+                    "the certificate is not valid: " + e.getMessage());
         }
     }
 

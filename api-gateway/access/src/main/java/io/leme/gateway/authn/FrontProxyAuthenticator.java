@@ -3,8 +3,7 @@ package io.leme.gateway.authn;
 import io.leme.machinery.meta.User;
 import java.util.List;
 
-/// Believes the user in the headers of a request if its caller has the certificate of a front
-/// proxy.
+/// Takes the user from the request headers if the caller has a front proxy's certificate.
 ///
 /// @param proxies verifies certificates by the authority of the proxies
 /// @param allowedNames common names of those certificates; empty for all

@@ -33,7 +33,7 @@ public record ServiceAccountClaims(
         audiences = List.copyOf(audiences);
         boundTo = List.copyOf(boundTo);
         if (audiences.isEmpty()) {
-            throw new IllegalArgumentException("a token is for somebody");
+            throw new IllegalArgumentException("a token needs an audience");
         }
     }
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/// Who issues service account tokens, whom they are for, and how long they may last.
+/// The issuers, audiences and maximum lifetime of service account tokens.
 ///
 /// @param issuers the first one is in new tokens; tokens of all of them are accepted
 /// @param audiences names of the gateway itself; a token without another audience is for the first

@@ -5,8 +5,8 @@ import io.leme.common.jwt.SigningAlgorithm;
 import java.security.PublicKey;
 import java.util.Optional;
 
-/// The signatures of tokens that Kubernetes accepts. Unlike in the store, a token names its
-/// algorithm, so that one must fit the key.
+/// Verifies token signatures by the rules of Kubernetes: the token names its algorithm, which must
+/// match the key.
 public final class TokenSignatures {
     private TokenSignatures() {}
 

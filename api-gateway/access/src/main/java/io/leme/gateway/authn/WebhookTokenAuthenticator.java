@@ -47,7 +47,7 @@ public record WebhookTokenAuthenticator(
         }
         JsonNode status = webhook.status("authentication.k8s.io", "TokenReview", spec);
         if (!isWellFormed(status)) {
-            throw new WebhookCallException("its answer is no TokenReview");
+            throw new WebhookCallException("the response is not a TokenReview");
         }
         if (status.path("authenticated").booleanValue()
                 || status.path("error").asText("").isEmpty()) {

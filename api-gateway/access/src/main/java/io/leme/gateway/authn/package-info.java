@@ -6,8 +6,6 @@
 ///
 /// Invariants: every authenticated user is in the group `system:authenticated`. This package makes
 /// no authorization decisions, and no message or log line contains a secret.
-///
-/// Used by the authentication step of the handler chain.
 @NullMarked
 package io.leme.gateway.authn;
 

@@ -40,10 +40,10 @@ public final class BuiltInRules implements Authorizer {
             return new Decision.NoOpinion("");
         }
         if (DISCOVERY.allows(action)) {
-            return new Decision.Allowed("discovery is open to known users");
+            return new Decision.Allowed("discovery is open to authenticated users");
         }
         return SELF_REVIEWS.stream().anyMatch(rule -> rule.allows(action))
-                ? new Decision.Allowed("known users may ask about themselves")
+                ? new Decision.Allowed("authenticated users may review their own access")
                 : new Decision.NoOpinion("");
     }
 

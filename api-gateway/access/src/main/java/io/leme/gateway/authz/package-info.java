@@ -7,9 +7,6 @@
 ///
 /// Invariants: an action that no rule allows is denied. Members of `system:masters` may do
 /// everything, so that a policy can't lock out administrators.
-///
-/// Used by the authorization step of the handler chain, and by access reviews, which evaluate the
-/// same rules for a caller.
 @NullMarked
 package io.leme.gateway.authz;
 

@@ -9,8 +9,6 @@
 /// limits in the schema. Expressions read their variables only, and always terminate:
 /// [io.leme.gateway.cel.RuntimeCostBudget] also counts the steps of each evaluation, in a unit of
 /// our own.
-///
-/// Called by the strategy of custom resources, and by the validation of their definitions.
 @NullMarked
 package io.leme.gateway.cel;
 

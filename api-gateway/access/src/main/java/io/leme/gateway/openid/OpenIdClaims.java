@@ -29,7 +29,7 @@ public record OpenIdClaims(
     User user(JsonNode payload) throws AccessRuleException {
         requireWellFormed(payload);
         if (TokenClaims.audiences(payload).stream().noneMatch(audiences::contains)) {
-            throw new AccessRuleException("the ID token is for others");
+            throw new AccessRuleException("the ID token is for another audience");
         }
         for (TokenRule each : claimRules) {
             each.require(payload);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// How the user follows from the claims of a token.
+/// Maps the claims of a token to a user.
 ///
 /// @param extra by the keys that the user gets
 public record UserMapping(

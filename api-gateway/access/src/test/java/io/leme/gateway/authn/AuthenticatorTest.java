@@ -132,7 +132,7 @@ class AuthenticatorTest {
         assertThat(byCertificate(NOW).authenticate(server))
                 .isEqualTo(
                         new AuthenticationResult.Refused(
-                                "the certificate is not good: x509: certificate specifies"
+                                "the certificate is not valid: x509: certificate specifies"
                                         + " an incompatible key usage"));
     }
 

@@ -89,7 +89,7 @@ class AuthenticationFileTest {
             textBlock =
                     """
                     name: jo | required claim hd
-                    hd: acme, name: jo, aud: other | is for others
+                    hd: acme, name: jo, aud: other | is for another audience
                     hd: acme, name: jo, banned: true | failed: banned
                     hd: acme, name: jo, banned: maybe | resulted in error
                     hd: acme | resulted in error

@@ -1,6 +1,6 @@
 package io.leme.gateway.config;
 
-/// What a gateway does besides answering reads.
+/// Whether a gateway writes, runs controllers and calls other servers.
 ///
 /// @param writable whether it writes to its store at all
 /// @param upkeep whether it changes objects by itself

@@ -15,7 +15,7 @@ import java.util.Optional;
 /// @param release of Kubernetes
 /// @param tokens names in service account tokens
 /// @param bootstrapTokens whether nodes may join by bootstrap tokens
-/// @param providers servers of others that vouch for users
+/// @param providers external services that authenticate users
 /// @param routing to the services of webhooks and aggregated API servers
 /// @param maxRuleAge how long cached roles and policies are used without a confirmation by the
 ///   store; zero for no limit

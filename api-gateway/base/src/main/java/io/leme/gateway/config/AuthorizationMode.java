@@ -15,7 +15,7 @@ public enum AuthorizationMode {
     NODE("Node"),
     /// Roles and their bindings.
     RBAC("RBAC"),
-    /// A server of others decides.
+    /// An external server decides.
     WEBHOOK("Webhook");
 
     private final String nameInKubernetes;

@@ -3,7 +3,7 @@ package io.leme.gateway.config;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// What the gateway offers to browsers.
+/// The settings for browsers: HSTS, CORS and the console.
 ///
 /// @param transportSecurity directives of `Strict-Transport-Security`; empty for no such field
 /// @param allowedOrigins scripts of the origins in which one of these is found may call the gateway

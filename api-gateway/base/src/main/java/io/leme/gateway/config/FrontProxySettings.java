@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// The certificates of those who speak for other users: proxies in front of the gateway, and the
-/// gateway in front of aggregated API servers.
+/// The certificates of authenticating proxies: those in front of the gateway, and the gateway
+/// itself in front of aggregated API servers.
 ///
 /// @param clientIdentity the gateway's certificate for aggregated API servers; empty for none
 /// @param authority signs certificates of this kind. Who has one can speak for any user, so it

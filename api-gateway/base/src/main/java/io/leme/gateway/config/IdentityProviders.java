@@ -3,7 +3,7 @@ package io.leme.gateway.config;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/// The servers of others that vouch for users.
+/// The external services that authenticate users.
 ///
 /// @param openId the issuer of the `--oidc-*` flags
 /// @param file an AuthenticationConfiguration, in place of those flags

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// How users of an OpenID Connect issuer are known (`--oidc-*`).
+/// The settings of an OpenID Connect issuer (`--oidc-*`).
 ///
 /// @param issuer its https URL
 /// @param clientId audience of its tokens

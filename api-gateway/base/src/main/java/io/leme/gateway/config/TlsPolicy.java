@@ -2,7 +2,7 @@ package io.leme.gateway.config;
 
 import java.util.List;
 
-/// What a TLS handshake may agree on.
+/// The cipher suites, key exchanges and protocols that the port accepts.
 ///
 /// @param tls12 the cipher suites of TLS 1.2, the preferred ones first; empty if only TLS 1.3 is
 ///   accepted

@@ -1,7 +1,6 @@
 /// The settings of a gateway: what it allows and provides, and the files of its keys.
 ///
-/// They are validated values with absolute paths. The launcher builds them from a command line, and
-/// `server` reads them.
+/// They are validated values with absolute paths.
 @NullMarked
 package io.leme.gateway.config;
 

@@ -2,7 +2,7 @@ package io.leme.gateway.outbound;
 
 import java.util.Optional;
 
-/// All that requests must have in common to share a connection.
+/// The key of the connection pool: requests with the same route can share a connection.
 ///
 /// @param proxy that of the options, or else that of the environment
 record ConnectionRoute(HttpUrl origin, DialOptions options, Optional<HttpUrl> proxy) {

@@ -35,7 +35,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.StandardConstants;
 import jdk.net.ExtendedSocketOptions;
 
-/// Makes one connection: looks up the host, connects, passes the proxy, and shakes hands.
+/// Opens one connection: DNS lookup, TCP, proxy tunnel and TLS handshake.
 ///
 /// @param onIdle runs whenever the connection has no request any more
 /// @param limit of the request that needs the connection

@@ -2,7 +2,7 @@ package io.leme.gateway.outbound;
 
 import java.util.Map;
 
-/// What Kubernetes lets variables of the environment say about HTTP/2.
+/// The HTTP/2 settings that Kubernetes reads from environment variables.
 ///
 /// @param readIdleSeconds of silence before a ping; 0 for no pings
 /// @param pingTimeoutSeconds without its answer before the connection counts as lost

@@ -2,8 +2,8 @@ package io.leme.gateway.outbound;
 
 import java.io.IOException;
 
-/// A connection was reset, has fallen silent, or was closed as it was used again. A new one may
-/// work, but the server may have acted on the request.
+/// A connection was reset, timed out, or was closed while being reused. A retry may succeed, but
+/// the server may have processed the request.
 public final class LostConnectionException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/// Gives the failures of Netty and of the JDK the texts of Go.
+/// Converts exceptions of Netty and the JDK to Go's error messages.
 final class OutboundErrors {
     private OutboundErrors() {}
 

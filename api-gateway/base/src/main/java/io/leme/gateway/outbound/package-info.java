@@ -7,8 +7,7 @@
 ///
 /// No message has the credentials of a URL or the value of a header field of a request.
 ///
-/// Called by `webhook`, `authn.openid`, `aggregation` and `http.forward`. Threads: any; callers
-/// block. No thread runs before the first call.
+/// Threads: any; callers block. No thread runs before the first call.
 @NullMarked
 package io.leme.gateway.outbound;
 

@@ -3,8 +3,8 @@ package io.leme.gateway.telemetry;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// A count, and its highest value of late. A scrape would miss short requests if it saw only the
-/// count itself. Thread-safe.
+/// A count and its recent maximum. A scrape would miss short requests if it saw only the count.
+/// Thread-safe.
 final class HighWaterMark {
     private final LongSupplier nanoTime;
     private long second;

@@ -3,8 +3,8 @@ package io.leme.gateway.telemetry;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// What the inner parts of the gateway tell the metrics about the request of the current thread.
-/// Outside of a measured request the static methods record nothing.
+/// Collects metrics about the request of the current thread. Outside of a measured request the
+/// static methods record nothing.
 ///
 /// Confined to the thread that handles the request.
 public final class RequestMeasurement {

@@ -2,9 +2,6 @@
 /// dashboards work.
 ///
 /// Invariant: every label has a bounded number of values, whatever clients send.
-///
-/// Used by `http`, which measures requests, and by the parts that report their own; created by
-/// `server`.
 @NullMarked
 package io.leme.gateway.telemetry;
 

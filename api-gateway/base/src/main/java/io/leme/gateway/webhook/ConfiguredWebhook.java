@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The admission or conversion webhook that a `clientConfig` names. Each call of a service goes to
-/// what stands behind it at that moment.
+/// The admission or conversion webhook that a `clientConfig` names. A service is resolved for each
+/// call.
 ///
 /// Threads: any; callers block.
 public final class ConfiguredWebhook {

@@ -52,7 +52,7 @@ public final class ReviewWebhook {
         review.putObject("metadata");
         review.set("spec", spec);
         if (!calls.tryAcquire()) {
-            throw new WebhookCallException("too many reviews wait for the webhook");
+            throw new WebhookCallException("too many reviews are waiting for the webhook");
         }
         try {
             return post(review).path("status");

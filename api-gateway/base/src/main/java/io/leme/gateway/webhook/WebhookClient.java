@@ -77,7 +77,7 @@ public final class WebhookClient {
         try {
             return JsonText.parseStored(answer);
         } catch (IOException broken) {
-            throw new WebhookCallException("its answer is no JSON object", broken);
+            throw new WebhookCallException("the response is not a JSON object", broken);
         }
     }
 

@@ -3,7 +3,7 @@ package io.leme.gateway.webhook;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.gateway.outbound.OutboundClient;
 
-/// What the webhooks that objects configure have in common: connections, services and credentials.
+/// The HTTP client, service resolver and credentials that admission and conversion webhooks share.
 ///
 /// Thread-safe.
 public record WebhookConnections(

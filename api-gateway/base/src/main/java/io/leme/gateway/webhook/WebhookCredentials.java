@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/// The users of a kubeconfig, whose names say to which webhooks they are shown.
+/// The users of a kubeconfig, whose names select the webhooks that receive their credentials.
 ///
 /// @param users by `HOST:PORT`, `HOST` for the port 443, either with `*` for its first labels, or
 ///   `*`

@@ -4,7 +4,7 @@ import io.leme.common.tls.Identity;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The credentials that the gateway shows to a webhook.
+/// The credentials of a kubeconfig's user.
 ///
 /// @param identity the client certificate, which may be rotated
 public record WebhookUser(

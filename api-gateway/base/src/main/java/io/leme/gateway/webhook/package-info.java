@@ -1,10 +1,9 @@
-/// Calls webhooks: HTTPS servers of others that convert, change or refuse objects, or review tokens
+/// Calls webhooks: external HTTPS servers that convert, change or refuse objects, or review tokens
 /// and permissions.
 ///
 /// A service is reached at the address that a [ServiceResolver] finds, and never by its name, which
 /// the DNS of the machine may know as that of another cluster.
 ///
-/// Called by `aggregation`, `admission.webhook`, `registry.custom`, `authn` and `authz.webhook`.
 /// Threads: any; callers block.
 @NullMarked
 package io.leme.gateway.webhook;

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// The sender of a request to the group. It remembers the decisions about it for that request only.
+/// The sender of a request to the history API. Caches authorization decisions for that request.
 ///
 /// Threads: that of the request.
 public final class Caller {
@@ -29,7 +29,7 @@ public final class Caller {
     /// @throws ApiException Forbidden unless this thread handles a request of the port
     public static Caller current() {
         return CURRENT.orElseThrow(() ->
-                ApiErrors.of(StatusReason.FORBIDDEN, "the history is served only at the port"));
+                ApiErrors.of(StatusReason.FORBIDDEN, "the history is served only over HTTPS"));
     }
 
     <T> T around(Supplier<T> work) {
@@ -58,8 +58,7 @@ public final class Caller {
             case Decision.Allowed _ -> exchange.isImpersonationAllowed(action);
             case Decision.NoOpinion _, Decision.Denied _ -> false;
             case Decision.Failed _ ->
-                    throw ApiErrors.internal(
-                            "an authorizer has failed to decide what you may read");
+                    throw ApiErrors.internal("an authorizer failed while checking read access");
         };
     }
 

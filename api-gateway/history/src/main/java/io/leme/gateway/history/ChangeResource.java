@@ -155,7 +155,7 @@ final class ChangeResource implements Resource {
         if (resource == null || !versions.readable()) {
             String why =
                     resource == null
-                            ? "the kind is not served; bring its definition back first"
+                            ? "the kind is not served; restore its definition first"
                             : "a value of the change can't be decrypted or decoded";
             return UndoPlan.nothing(why);
         }

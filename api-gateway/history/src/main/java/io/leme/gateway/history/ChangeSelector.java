@@ -61,6 +61,7 @@ record ChangeSelector(
 
     private static boolean truth(String text) {
         return GoBoolean.parse(text)
-                .orElseThrow(() -> ApiErrors.badRequest("the field heartbeat is true or false"));
+                .orElseThrow(
+                        () -> ApiErrors.badRequest("the field heartbeat must be true or false"));
     }
 }

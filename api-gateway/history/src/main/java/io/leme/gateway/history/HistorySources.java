@@ -10,7 +10,7 @@ import java.time.InstantSource;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// What the resources of the history read.
+/// The dependencies of the history resources.
 ///
 /// @param client of the main store
 /// @param root the prefix of all keys, without a slash at its end

@@ -44,7 +44,7 @@ record MomentName(String text, Locator locator) {
             return new MomentName(text, Locator.time(OffsetDateTime.parse(text).toInstant()));
         } catch (DateTimeException | ArithmeticException _) {
             throw ApiErrors.badRequest(
-                    ("%s is no moment: write now, oldest, a revision, or a time such as"
+                    ("%s is not a valid moment: use now, oldest, a revision, or a time such as"
                                     + " 2006-01-02T15:04:05Z")
                             .formatted(GoText.quoted(text)));
         }

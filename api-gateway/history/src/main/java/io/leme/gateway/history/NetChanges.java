@@ -6,7 +6,6 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.RangeResult;
-import io.leme.gateway.history.ObjectVersions.Type;
 import io.leme.gateway.history.RegistryKeys.ObjectKey;
 import io.leme.gateway.history.diff.DiffLimits;
 import io.leme.gateway.history.diff.Differences;
@@ -150,12 +149,30 @@ final class NetChanges {
         ObjectKey key = candidate.key();
         KeyValue then = candidate.existed() ? value(key, from) : null;
         KeyValue now = candidate.exists() ? value(key, to) : null;
-        Type present = then == null ? Type.ADDED : Type.MODIFIED;
-        ObjectVersions.read(sources, key, now == null ? Type.DELETED : present, then, now)
+        ObjectVersions.Type present =
+                then == null ? ObjectVersions.Type.ADDED : ObjectVersions.Type.MODIFIED;
+        ObjectVersions.read(
+                        sources,
+                        key,
+                        now == null ? ObjectVersions.Type.DELETED : present,
+                        then,
+                        now)
                 .ifPresent(versions -> {
                     if (versions.isReplaced()) {
-                        add(new ObjectVersions(key, Type.DELETED, versions.before(), null, true));
-                        add(new ObjectVersions(key, Type.ADDED, null, versions.after(), true));
+                        add(
+                                new ObjectVersions(
+                                        key,
+                                        ObjectVersions.Type.DELETED,
+                                        versions.before(),
+                                        null,
+                                        true));
+                        add(
+                                new ObjectVersions(
+                                        key,
+                                        ObjectVersions.Type.ADDED,
+                                        null,
+                                        versions.after(),
+                                        true));
                     } else if (versions.isHeartbeat()) {
                         heartbeats++;
                     } else {
@@ -172,7 +189,9 @@ final class NetChanges {
 
     private void add(ObjectVersions versions) {
         Differences differences = versions.differences(sources, DiffLimits.SHORT);
-        if (differences.isEmpty() && versions.readable() && versions.type() == Type.MODIFIED) {
+        if (differences.isEmpty()
+                && versions.readable()
+                && versions.type() == ObjectVersions.Type.MODIFIED) {
             return;
         }
         ObjectNode item = JsonNodeFactory.instance.objectNode();

@@ -21,7 +21,7 @@ record ObjectSelection(
     ObjectSelection {
         excluded = Set.copyOf(excluded);
         if (name.contains("/") || namespace.orElse("").contains("/")) {
-            throw ApiErrors.badRequest("the name and the namespace of an object have no slash");
+            throw ApiErrors.badRequest("a name or namespace must not contain a slash");
         }
     }
 

@@ -82,10 +82,11 @@ record PastObjects(HistorySources sources, InstantSource clock, Handler routes) 
                     "objects must be followed by the path of a resource, such as /api/v1/pods");
         }
         if (!read.verb().equals("get") && !read.verb().equals("list")) {
-            throw ApiErrors.of(StatusReason.METHOD_NOT_ALLOWED, "the past has only gets and lists");
+            throw ApiErrors.of(
+                    StatusReason.METHOD_NOT_ALLOWED, "past objects support only get and list");
         }
         if (read.depth() > 2) {
-            throw ApiErrors.badRequest("the past has no subresources");
+            throw ApiErrors.badRequest("past objects have no subresources");
         }
         if (!List.of("", "0").contains(query.text("resourceVersion"))) {
             throw ApiErrors.badRequest(

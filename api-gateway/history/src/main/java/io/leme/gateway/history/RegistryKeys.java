@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Which keys of the store are objects, and of which resource.
+/// Maps the keys of the store to resources and object names.
 ///
 /// Those are the keys of the served resources, and those of the form
 /// `GROUP/PLURAL/[NAMESPACE/]NAME` that a deleted CustomResourceDefinition has left in the history.

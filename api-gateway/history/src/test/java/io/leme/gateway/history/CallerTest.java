@@ -56,7 +56,7 @@ class CallerTest {
 
     @Test
     void aCallFromWithinTheProcessHasNoCaller() {
-        assertThatThrownBy(Caller::current).hasMessageContaining("only at the port");
+        assertThatThrownBy(Caller::current).hasMessageContaining("only over HTTPS");
     }
 
     private Caller caller() {

@@ -143,9 +143,9 @@ class HistoryApiTest extends HistoryAccessContract {
         Map<String, String> errors =
                 Map.of(
                         GROUP + "/moments/noon",
-                        "is no moment",
+                        "is not a valid moment",
                         GROUP + "/moments/0",
-                        "is no moment",
+                        "is not a valid moment",
                         GROUP + "/moments/999999999",
                         "has not reached",
                         GROUP + "/moments/2001-01-01T00:00:00Z",

@@ -32,7 +32,7 @@ public final class AtomicFiles {
                 throw new UncheckedIOException(folder + " is not a folder", e);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(folder + " can't be made", e);
+            throw new UncheckedIOException(folder + " can't be created", e);
         }
     }
 

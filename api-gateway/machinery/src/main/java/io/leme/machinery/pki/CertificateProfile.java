@@ -32,7 +32,7 @@ public record CertificateProfile(
             throw new IllegalArgumentException("a certificate needs a common name");
         }
         if (!server && !client) {
-            throw new IllegalArgumentException("a certificate that is good for nothing");
+            throw new IllegalArgumentException("a certificate must be for a server or a client");
         }
         organizations = List.copyOf(organizations);
         hosts = List.copyOf(hosts);

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/// The TLS contexts of connections to the servers of others.
+/// Creates TLS contexts for connections to external servers.
 public final class ClientTls {
     private ClientTls() {}
 

@@ -97,16 +97,16 @@ public final class PkiDirectory {
             X509Certificate certificate = identity.certificate();
             Instant end = certificate.getNotAfter().toInstant();
             if (end.minus(RENEWED_BEFORE_END).isBefore(clock.instant())) {
-                return Optional.of("it is good only until " + end);
+                return Optional.of("it expires on " + end);
             }
             if (!identity.isPair()) {
-                return Optional.of("its key is another one's");
+                return Optional.of("its key does not match");
             }
             if (!IssuerCheck.isIssuedBy(certificate, authority.self().certificate())) {
                 return Optional.of("another authority signed it");
             }
             if (!matches(certificate, profile)) {
-                return Optional.of("it says other things than are needed now");
+                return Optional.of("its names or key type have changed");
             }
             return Optional.empty();
         } catch (PkiException | CertificateException e) {

@@ -17,7 +17,7 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 
-/// Issues certificates for the keys of others, with the periods of validity that Kubernetes gives.
+/// Signs certificate requests, with the validity periods of Kubernetes.
 public final class RequestSigner {
     private static final Duration BACKDATED = Duration.ofMinutes(5);
 

@@ -8,11 +8,7 @@
 /// that has expired, expires soon or lacks a requested name is replaced under the same authority.
 /// The authority itself is never replaced, because every client that trusts it would be locked out.
 ///
-/// Certificates and signing requests are read, and chains are verified, by the store's package
-/// `x509`, which no other package of the gateway uses.
-///
-/// Used by `cli` and `server` for the certificates of the store and the gateway, by `authn` for the
-/// authorities of client certificates, and by `controller.certificate` to sign requests.
+/// Certificates and signing requests are read, and chains are verified, by `io.leme.common.x509`.
 @NullMarked
 package io.leme.machinery.pki;
 

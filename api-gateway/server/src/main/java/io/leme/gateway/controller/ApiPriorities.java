@@ -4,7 +4,7 @@ import io.leme.machinery.meta.GroupVersion;
 import java.util.Map;
 
 /// The priorities that kube-apiserver gives its groups and versions. They order discovery, and so
-/// decide what `kubectl` takes a name for that several groups have.
+/// decide how `kubectl` resolves an ambiguous resource name.
 public final class ApiPriorities {
     private static final int CUSTOM_GROUP = 1000;
     private static final int CUSTOM_VERSION = 100;

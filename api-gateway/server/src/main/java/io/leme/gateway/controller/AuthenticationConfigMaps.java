@@ -37,8 +37,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Publishes in the namespace `kube-system` how the gateway knows its callers, as kube-apiserver
-/// does:
+/// Publishes the gateway's authentication settings in the namespace `kube-system`, as
+/// kube-apiserver does:
 ///
 /// - `extension-apiserver-authentication` has the authorities of client certificates, and that of
 ///   the front proxy. The scheduler, the controller manager and aggregated API servers accept
@@ -105,7 +105,8 @@ public final class AuthenticationConfigMaps {
             add(authorities);
             return true;
         } catch (ApiException failure) {
-            LOG.warn("Can't publish how callers are authenticated: {}", failure.status().message());
+            LOG.warn(
+                    "Can't publish the authentication config maps: {}", failure.status().message());
             return false;
         }
     }

@@ -173,7 +173,7 @@ final class NamespaceReconciler {
             remains.add(kind, resource.list(namespace, ListOptions.ALL).items());
         } catch (ApiException failure) {
             LOG.info(
-                    "Namespace {} is not empty of {} yet: {}",
+                    "Namespace {} still contains {}: {}",
                     namespace,
                     kind,
                     failure.status().message());

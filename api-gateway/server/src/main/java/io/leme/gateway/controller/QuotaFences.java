@@ -11,9 +11,9 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 
-/// The keys that fence off writes whose charge to a quota is about to be taken back. Once the fence
-/// of a namespace is written, an object that was charged before is either stored, and can be
-/// counted, or has to be charged again.
+/// Fence keys, which abort pending writes before their quota charge is released. After the fence of
+/// a namespace is written, an object that was charged earlier is either stored, and can be counted,
+/// or has to be charged again.
 ///
 /// Namespaces share a fixed number of keys, so that none ever has to be deleted.
 public final class QuotaFences {

@@ -25,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Releases deleted storage objects that are not in use. Objects that are get another look at least
-/// every second.
+/// Removes the finalizers of deleted storage objects that are not in use. Those in use are checked
+/// again at least every second.
 ///
 /// Threads. One follows each protected kind; one releases. The controllers of
 /// kube-controller-manager may do the same beside it.

@@ -5,8 +5,6 @@
 /// Invariants. They use resources like any other client. Every step is idempotent, so that several
 /// gateways, and a controller manager beside them, may work at once. Failures are logged and
 /// retried.
-///
-/// Started by the wiring of the gateway; the settings can leave each to a controller manager.
 @NullMarked
 package io.leme.gateway.controller;
 

@@ -106,7 +106,7 @@ record ApiWiring(
     Optional<String> rolesFault() {
         return unless(
                 controllers.roles().map(BootstrapRoles::isDone).orElse(true),
-                "the standard roles are being made");
+                "the standard roles are being created");
     }
 
     private static Optional<String> unless(boolean done, String fault) {

@@ -191,7 +191,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                 switch (access) {
                     case HEALTH_AND_VERSION -> new AuthenticationResult.Absent();
                     case BY_ROLES -> new AuthenticationResult.Known(User.ANONYMOUS);
-                    case NONE -> new AuthenticationResult.Refused("it shows no credentials");
+                    case NONE -> new AuthenticationResult.Refused("the request has no credentials");
                 };
         return ofFile.orElse(ofFlag);
     }

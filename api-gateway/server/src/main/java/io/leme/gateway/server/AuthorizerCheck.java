@@ -11,7 +11,7 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 
-/// Answers the questions of admission plugins and policies by the authorizer of all requests.
+/// Runs the permission checks of admission plugins and policies on the gateway's authorizer.
 record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck, RequesterPermissions {
     @Override
     public Answer onResource(User user, ResourceAccess access) {

@@ -262,7 +262,7 @@ record ControllerStage(
         }
     }
 
-    /// The copies from which the gateway decides who may do what.
+    /// The caches that authorization and admission depend on.
     ///
     /// @param informers of roles, policies, webhooks and their bindings
     /// @param storeOf gives equal values for the resources of one store

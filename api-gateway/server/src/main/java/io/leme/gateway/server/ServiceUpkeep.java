@@ -32,8 +32,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs the rounds of `controller.apiserver` and the repair of allocations. The first round of each
-/// is part of the start. Failures are only logged, because the next round makes up for them.
+/// Periodically runs the controllers in `controller.apiserver` and the repair of allocations, first
+/// during startup. Failures are logged, and retried in the next round.
 final class ServiceUpkeep implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceUpkeep.class);
 
@@ -125,7 +125,8 @@ final class ServiceUpkeep implements AutoCloseable {
                         || builtIn.services().network().defaultFamily() == IpFamily.V4;
         if (!fits) {
             LOG.warn(
-                    "The service kubernetes is IPv6, so {} is no endpoint; set --advertise-address",
+                    "The service kubernetes is IPv6, so {} is not an endpoint;"
+                            + " set --advertise-address",
                     address);
         }
         return fits;

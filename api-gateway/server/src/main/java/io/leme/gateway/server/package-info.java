@@ -10,8 +10,6 @@
 ///
 /// Then the full handler chain replaces the first one. [DeferredCatalog] is the only reference to a
 /// later stage. Components are closed in reverse order.
-///
-/// Used by the launcher, and by tests that run a gateway in their own process.
 @NullMarked
 package io.leme.gateway.server;
 

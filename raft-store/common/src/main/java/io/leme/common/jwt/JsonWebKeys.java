@@ -37,7 +37,9 @@ public final class JsonWebKeys {
     private JsonWebKeys() {}
 
     /// The id that tokens name: the hash of the key's encoding, as in kube-apiserver.
-public static String id(PublicKey key) { return ENCODER.encodeToString(Digests.sha256().digest(key.getEncoded())); }
+    public static String id(PublicKey key) {
+        return ENCODER.encodeToString(Digests.sha256().digest(key.getEncoded()));
+    }
 
     /// The key set of all keys.
     public static ObjectNode set(List<PublicKey> keys) {

@@ -1,5 +1,4 @@
-/// Closes what a process has opened, in reverse order. Used by the code that assembles a member of
-/// the store or a gateway.
+/// Closes what a process has opened, in reverse order.
 @NullMarked
 package io.leme.common.lifecycle;
 

@@ -4,10 +4,9 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 
-/// Decides when the heap that a peak has left goes back to the system. The serial and the parallel
-/// collector return memory only in a full collection, which an idle process never has. It pauses
-/// the process, so it is done once for each peak, when the process has been nearly idle for a
-/// while.
+/// Returns unused heap to the operating system after a peak. The serial and the parallel collector
+/// do that only in a full collection, which an idle process never runs. It pauses the process, so
+/// it is done once for each peak, when the process has been nearly idle for a while.
 final class HeapShrinker {
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";

@@ -44,7 +44,7 @@ public final class MemoryWatchdog {
     private final FileOutputStream errors = new FileOutputStream(FileDescriptor.err);
     private final byte[] thrashing = line("the garbage collector takes nearly all of the time");
     private final byte[] failing = line("allocations keep failing");
-    private final byte[] uncaught = line("a thread has died of it");
+    private final byte[] uncaught = line("uncaught OutOfMemoryError in a thread");
 
     private final AtomicBoolean logged = new AtomicBoolean();
     private final HeapShrinker shrinker;
@@ -168,8 +168,8 @@ public final class MemoryWatchdog {
         }
     }
 
-    /// Tells when the garbage collector leaves the process almost no time. The JVM may go on like that
-    /// for minutes without an [OutOfMemoryError]. Allocates nothing.
+    /// Tells when the garbage collector leaves the process almost no time. The JVM may go on like
+    /// that for minutes without an [OutOfMemoryError]. Allocates nothing.
     static final class ThrashingDetector {
         private static final long WINDOW_MILLIS = 6_000;
         private static final double COLLECTING = 0.85;

@@ -54,7 +54,7 @@ public final class ShutdownTimeout {
                             try {
                                 Thread.sleep(delay);
                             } catch (InterruptedException e) {
-                                throw new IllegalStateException("nobody interrupts this thread", e);
+                                throw new IllegalStateException("unexpected interrupt", e);
                             }
                             task.run();
                         });

@@ -22,7 +22,7 @@ public final class StandardInput {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
-            LOG.debug("standard input can't be read, which is taken for its end", e);
+            LOG.debug("standard input can't be read, treating it as closed", e);
         }
         System.exit(0);
     }

@@ -1,5 +1,5 @@
-/// What every server process needs: stop signals, notifications of systemd, a time limit for the
-/// shutdown, and a watchdog for the heap.
+/// Support for server processes: stop signals, systemd notifications, metrics, log backups, a time
+/// limit for the shutdown, and a watchdog for the heap.
 @NullMarked
 package io.leme.common.process;
 

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/// Tells a client that it has left out `https://`, in the words of Go's servers.
+/// The response of Go's servers to a plain HTTP request on a TLS port.
 public final class PlainHttp {
     private static final String TEXT = "Client sent an HTTP request to an HTTPS server.\n";
 

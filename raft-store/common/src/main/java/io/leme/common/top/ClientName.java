@@ -1,6 +1,6 @@
 package io.leme.common.top;
 
-/// Who has caused traffic. A part that is not known is empty, and a long one is cut.
+/// The source of traffic. Unknown parts are empty, and long ones are truncated.
 ///
 /// @param client the program, such as a user agent
 /// @param address the host from which the request came

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// What takes the space in a store. The map must not be changed.
+/// The space used in a store, by prefix. The map must not be changed.
 ///
 /// @param summary empty where it would tell about prefixes that the reader may not see
 /// @param time when the figures were computed

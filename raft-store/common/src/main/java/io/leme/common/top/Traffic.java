@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// What one or several meters have counted.
+/// The rates that one or more meters have measured.
 ///
 /// @param seconds the time over which the rates were measured
 /// @param rankings one for each kind

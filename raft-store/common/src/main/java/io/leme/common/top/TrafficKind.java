@@ -1,6 +1,6 @@
 package io.leme.common.top;
 
-/// What a [TrafficMeter] counts apart.
+/// The kinds of traffic that a [TrafficMeter] counts separately.
 public enum TrafficKind {
     WRITES,
     READS,

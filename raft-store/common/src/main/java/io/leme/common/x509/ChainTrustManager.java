@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 
-/// Has a [ChainVerifier] decide the handshakes of TLS.
+/// A trust manager that verifies certificates with a [ChainVerifier].
 public final class ChainTrustManager extends HandshakeTrustManager {
     /// TLS lets no session be resumed for longer.
     private static final Duration MAX_SESSION_LIFETIME = Duration.ofDays(7);

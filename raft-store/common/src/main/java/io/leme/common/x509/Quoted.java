@@ -1,6 +1,6 @@
 package io.leme.common.x509;
 
-/// Puts names from certificates into messages, which end in logs.
+/// Quotes names from certificates for error messages and logs.
 final class Quoted {
     private static final int MAX_CHARACTERS = 200;
 

@@ -7,8 +7,6 @@
 ///
 /// Invariant: every decision reads the bytes of a certificate through
 /// [io.leme.common.x509.ParsedCertificate]. The JDK's `X509Certificate` only carries them.
-///
-/// Used by `tls`, and by the gateway's `pki`. It therefore depends on nothing else of the store.
 @NullMarked
 package io.leme.common.x509;
 

@@ -131,7 +131,8 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
         try {
             revoked = new PemFile(list).revocations();
         } catch (IOException unusable) {
-            throw new CertificateException("nobody is let in: " + unusable.getMessage(), unusable);
+            throw new CertificateException(
+                    "all clients are refused: " + unusable.getMessage(), unusable);
         }
         for (X509Certificate certificate : chain) {
             if (revoked.getRevokedCertificate(certificate.getSerialNumber()) != null) {

@@ -5,9 +5,6 @@
 /// replacing its files. Clients are admitted by a trust manager
 /// ([io.leme.store.tls.RestrictedTrustManager]), which requires a chain that `x509` verifies,
 /// without revoked certificates, and the configured name.
-///
-/// Used by `config` for both ports, by `rpc` for the servers that it calls, and by `auth` for the
-/// keys of signed tokens.
 @NullMarked
 package io.leme.store.tls;
 

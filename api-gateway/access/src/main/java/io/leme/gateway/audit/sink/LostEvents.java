@@ -54,7 +54,7 @@ public final class LostEvents {
                     Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            add(events.size(), "the time for the write is over");
+            add(events.size(), "the write timed out");
         }
         return false;
     }

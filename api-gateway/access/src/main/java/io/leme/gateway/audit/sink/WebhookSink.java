@@ -57,7 +57,7 @@ public final class WebhookSink implements AuditSink {
     @Override
     public void write(List<byte[]> events) throws IOException, InterruptedException {
         if (!calls.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-            throw new IOException("too many events wait for the webhook");
+            throw new IOException("too many events are waiting for the webhook");
         }
         try {
             post(list(events));

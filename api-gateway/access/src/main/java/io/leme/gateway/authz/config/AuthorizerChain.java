@@ -19,7 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
-/// The configured authorizers, between the permissions that no configuration has to grant.
+/// The configured authorizers, combined with the built-in ones.
 ///
 /// @param modes in the order in which they are asked
 public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authorizer) {

@@ -4,7 +4,7 @@
 /// secrets to their claims. Invariants: the mode never denies. Mirror pods, which kubelets create
 /// themselves, give access to nothing. What kubelets write is limited by `admission.node`.
 ///
-/// Created by `server`. The graph is read only if the mode is chosen and kubelets need it.
+/// The graph is read only if the mode is chosen and kubelets need it.
 @NullMarked
 package io.leme.gateway.authz.node;
 

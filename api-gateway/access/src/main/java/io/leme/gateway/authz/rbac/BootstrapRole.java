@@ -61,7 +61,7 @@ final class BootstrapRole {
                             .putObject("matchLabels")
                             .put(words[1], "true");
             case "events" -> allow("create,patch,update", "events events.events.k8s.io");
-            default -> throw new IllegalArgumentException("no such fact: " + line);
+            default -> throw new IllegalArgumentException("unknown directive: " + line);
         }
     }
 

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// Lets the gateway's own client certificate use the API of kubelets, which ask the gateway what
-/// their callers may do. The certificate has no group, so that it is good for nothing else.
+/// Grants the gateway's client certificate access to the kubelet API. The certificate has no group,
+/// so it has no other permissions.
 public record KubeletClientBinding(Supplier<ResourceCatalog> catalog, Authorizer authorizer) {
     private static final Action KUBELET_API =
             new Action.OnResource("create", "", "nodes", "proxy", "", "");

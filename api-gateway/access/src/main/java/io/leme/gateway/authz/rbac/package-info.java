@@ -7,8 +7,6 @@
 /// Invariants: rules only allow, they never deny. A binding to a missing role grants nothing.
 /// Requests are authorized from memory, so a written role or binding takes effect when its watch
 /// event arrives, milliseconds later.
-///
-/// Used through [io.leme.gateway.authz.Authorizer]; created by `server`.
 @NullMarked
 package io.leme.gateway.authz.rbac;
 

@@ -79,7 +79,8 @@ public record WebhookAuthorizer(
                         AccessReviewSpec.inVersion(spec, webhook.version()));
         for (String field : List.of("allowed", "denied")) {
             if (status.hasNonNull(field) && !status.path(field).isBoolean()) {
-                throw new WebhookCallException("status." + field + " of its answer is no boolean");
+                throw new WebhookCallException(
+                        "status." + field + " of the response is not a boolean");
             }
         }
         cache.add(

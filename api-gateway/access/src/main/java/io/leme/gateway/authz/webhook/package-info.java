@@ -1,6 +1,6 @@
-/// The authorization mode `Webhook`: a server of others allows or denies actions.
+/// The authorization mode `Webhook`: an external server allows or denies actions.
 ///
-/// Invariant: no failure allows an action, and none is cached. Created by `server.access`.
+/// Invariant: no failure allows an action, and none is cached.
 @NullMarked
 package io.leme.gateway.authz.webhook;
 

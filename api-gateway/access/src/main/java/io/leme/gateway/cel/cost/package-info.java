@@ -2,9 +2,7 @@
 /// do.
 ///
 /// The units and limits are those of Kubernetes, so that both accept the same rules. Sizes come
-/// from `registry.cel.schema`.
-///
-/// Called when rules are compiled and definitions are validated.
+/// from `cel.schema`.
 @NullMarked
 package io.leme.gateway.cel.cost;
 

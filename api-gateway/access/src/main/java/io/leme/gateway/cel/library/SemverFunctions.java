@@ -75,7 +75,7 @@ final class SemverFunctions {
                         .formatted(NUMBERS.get(i), number);
             }
         }
-        return "'" + text + "' is no semantic version";
+        return "'" + text + "' is not a semantic version";
     }
 
     private static SemanticVersion version(String text, boolean tolerant) {

@@ -42,7 +42,7 @@ public final class CelValueToJson {
             }
             default ->
                     throw new IllegalArgumentException(
-                            "a value of " + value.getClass().getSimpleName() + " is no JSON");
+                            "a value of " + value.getClass().getSimpleName() + " has no JSON form");
         };
     }
 

@@ -3,8 +3,6 @@
 ///
 /// [io.leme.gateway.cel.schema.RuleSchema] is the view of a schema that all others use. Values that
 /// its types can't describe are not accessible to expressions.
-///
-/// Called by the compiler, the cost estimate and the evaluation of rules.
 @NullMarked
 package io.leme.gateway.cel.schema;
 

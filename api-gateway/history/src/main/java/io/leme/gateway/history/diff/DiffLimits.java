@@ -7,7 +7,7 @@ import io.leme.machinery.meta.GroupVersionKind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// How much of the differences of one object is shown.
+/// Limits on the number and size of the differences shown for one object.
 public enum DiffLimits {
     /// For each item of a list.
     SHORT(20, 200),

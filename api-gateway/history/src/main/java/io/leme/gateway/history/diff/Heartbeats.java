@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Recognizes the changes that only say that something is still alive, or has happened again.
+/// Recognizes changes that only renew a timestamp or increase an event count.
 public final class Heartbeats {
     static final String LEADER_ANNOTATION = "control-plane.alpha.kubernetes.io/leader";
 

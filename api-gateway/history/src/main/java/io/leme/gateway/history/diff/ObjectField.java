@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A place in an object, with what the schema says about it. It splits the values that versions of
-/// the object have there into parts that correspond to each other.
+/// A field of an object with its schema. Splits its values in different versions into corresponding
+/// parts.
 record ObjectField(String path, FieldType type, OwnershipGranularity granularity) {
     static final JsonNode ABSENT = MissingNode.getInstance();
 

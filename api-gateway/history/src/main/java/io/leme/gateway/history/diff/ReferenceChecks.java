@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Checks what an old version refers to or was given against the present. Only what the undo would
-/// bring back is checked, and not what the present object has anyway.
+/// Checks the references in an old version against the current objects. Only references that the
+/// undo would restore are checked.
 ///
 /// @param old the version to go back to
 /// @param present a missing node if the object is to be created

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What the checks of one plan have read and found.
+/// The objects that the checks of an undo plan have read, and their warnings.
 final class UndoFindings {
     /// Bounds the reads of a plan. Further objects are reported as not checked.
     private static final int MAX_REFERENTS = 200;

@@ -5,8 +5,6 @@
 /// a list are matched by their keys, and a field that is null counts as absent. Whatever is meant
 /// to be shown is bounded, and has no value of a Secret. The body of an undo's request is not meant
 /// to be shown, and has them.
-///
-/// The history API calls this package, and so does `leme undo --to`.
 @NullMarked
 package io.leme.gateway.history.diff;
 

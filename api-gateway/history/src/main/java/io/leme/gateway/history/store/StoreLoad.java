@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// What a store reports about its load, in the terms in which the gateway counts its own.
+/// A store's load report, converted to the types of the gateway's own counters.
 ///
 /// @param missingMembers the ids of those that did not answer
 public record StoreLoad(Traffic traffic, Optional<SpaceUsage> space, List<Long> missingMembers) {

@@ -66,10 +66,10 @@ public final class StoreResource implements Resource {
                         TableColumn.NAME,
                         TableColumn.number(
                                 "Members",
-                                "How many it has.",
+                                "The number of members.",
                                 store -> store.path("members").size()),
                         column("Leader", "The id of the member that leads.", "leader"),
-                        column("Revision", "Of its last write.", "revision"),
+                        column("Revision", "The revision of the last write.", "revision"),
                         column("Bytes", "The size of a member's state on disk.", "sizeBytes"))
                 .build();
     }
@@ -99,7 +99,7 @@ public final class StoreResource implements Resource {
             return get(name, resourceVersion);
         }
         if (exchange == null) {
-            throw ApiErrors.of(StatusReason.FORBIDDEN, "stores/top is served only at the port");
+            throw ApiErrors.of(StatusReason.FORBIDDEN, "stores/top is served only over HTTPS");
         }
         ServedStore store =
                 sources.stores().stream()
@@ -131,7 +131,7 @@ public final class StoreResource implements Resource {
             top.warn(
                     failure.code() == ErrorCode.UNIMPLEMENTED
                             ? "the store does not count its load: it is etcd, or an older release"
-                            : "the store did not tell its load: " + failure.text());
+                            : "the store did not report its load: " + failure.text());
         }
         top.addGateway(visible.of(store.meter().read(options.grouping()), prefix));
         return top.json();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// What the resource `stores` reads.
+/// The dependencies of the resource `stores`.
 ///
 /// @param root the prefix of all keys, with its slash
 /// @param catalog the resources that clients are served

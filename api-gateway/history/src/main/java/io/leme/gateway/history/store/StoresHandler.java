@@ -24,8 +24,8 @@ import java.util.Set;
 /// Any request that fails counts as a read, because the store sees at most the gateway's own read
 /// of the object then.
 ///
-/// A read costs nothing more while nobody looks. A watch is always prepared, because somebody may
-/// look while it lasts.
+/// Reads are counted only while a client is polling `top`. Watches are always wrapped, because
+/// polling may begin while they are open.
 ///
 /// @param routes the end of the handler chain
 public record StoresHandler(StoreSources sources, StoreResource resource, Handler routes)

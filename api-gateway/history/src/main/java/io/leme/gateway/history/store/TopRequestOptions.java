@@ -6,7 +6,7 @@ import io.leme.machinery.meta.option.QueryParameters;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.nio.charset.StandardCharsets;
 
-/// What a `Top` shows.
+/// The parameters of a `Top` request.
 public record TopRequestOptions(KeyGrouping grouping, RowLimit limit) {
     /// Reads the parameters of `stores/NAME/top`.
     ///

@@ -1,5 +1,5 @@
 /// The resource `stores` of the group `history.leme.io`: the members of each store of the gateway,
-/// and in the subresource `top` what loads and fills it.
+/// and in the subresource `top` request rate and size by prefix and client.
 ///
 /// The store sees the gateway as one client, and never sees the reads and watches that the cache
 /// serves. So the gateway counts those itself, by user and by the prefix of their keys.

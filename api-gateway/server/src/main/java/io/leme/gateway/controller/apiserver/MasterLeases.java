@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/// The type `lease`: each server keeps a key `masterleases/ADDRESS` alive, and the endpoints are
-/// the addresses of all these keys.
+/// The endpoint reconciler `lease`: each server keeps a key `masterleases/ADDRESS` alive, and the
+/// endpoints are the addresses of all these keys.
 ///
 /// Gateways of an earlier release add their address without a lease. So while they may run, an
 /// address is removed only if it has had a lease, which an annotation of the endpoints remembers.

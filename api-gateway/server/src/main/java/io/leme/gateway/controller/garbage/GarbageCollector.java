@@ -100,7 +100,7 @@ public final class GarbageCollector implements AutoCloseable {
         queue.close();
     }
 
-    synchronized void changed(
+    private synchronized void changed(
             ResourceMonitor monitor, WatchSignal.ChangeType type, OwnerGraphNode node) {
         if (!isCurrent(monitor)) {
             return;
@@ -120,7 +120,7 @@ public final class GarbageCollector implements AutoCloseable {
     }
 
     /// The initial list of a monitor is complete: these are its objects.
-    synchronized void listed(ResourceMonitor monitor, Set<String> uids) {
+    private synchronized void listed(ResourceMonitor monitor, Set<String> uids) {
         if (isCurrent(monitor)) {
             Set<String> missing = graph.of(monitor.resource());
             missing.removeAll(uids);

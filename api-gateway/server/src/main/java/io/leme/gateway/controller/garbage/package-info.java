@@ -10,8 +10,6 @@
 /// Invariants. The graph is built from watches and may be stale. So the store is read before an
 /// object is deleted because of a missing owner, and every delete has the uid as a precondition.
 /// Several gateways, and a controller manager beside them, may collect at once.
-///
-/// Started by the wiring of the gateway.
 @NullMarked
 package io.leme.gateway.controller.garbage;
 

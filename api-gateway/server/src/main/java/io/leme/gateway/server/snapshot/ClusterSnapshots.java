@@ -188,7 +188,7 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
         return exclusively(() -> {
             Snapshot snapshot = restorable(name);
             if (!participant.pause(PAUSE_WAIT)) {
-                throw ApiErrors.timeout("a controller does not end its work; nothing was reset");
+                throw ApiErrors.timeout("timed out pausing the controllers; nothing was reset");
             }
             try {
                 return restore(snapshot);

@@ -2,7 +2,8 @@ package io.leme.gateway.server.snapshot;
 
 import java.time.Duration;
 
-/// What an extension runs or keeps beside the stored objects. Its methods are called one at a time.
+/// The state and components of an extension that take part in a snapshot or reset. Its methods are
+/// called one at a time.
 public interface ResetParticipant {
     /// Has no components and no state.
     ResetParticipant NONE = new ResetParticipant() {};
