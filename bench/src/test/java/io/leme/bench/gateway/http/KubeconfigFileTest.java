@@ -133,6 +133,14 @@ class KubeconfigFileTest {
     }
 
     @Test
+    void aCertificateAndItsKeyNeedEachOther() {
+        assertThatThrownBy(() -> read(SERVER, "client-certificate-data: " + base64(certificate)))
+                .hasMessageContaining("client-key: Required");
+        assertThatThrownBy(() -> read(SERVER, "client-key-data: " + base64(key)))
+                .hasMessageContaining("needs its certificate");
+    }
+
+    @Test
     void aMissingContextIsNamed() {
         assertThatThrownBy(() -> read("current-context: gone\n"))
                 .hasMessageContaining("there is no context \"gone\"");
