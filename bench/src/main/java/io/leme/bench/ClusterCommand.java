@@ -1,7 +1,7 @@
 package io.leme.bench;
 
 import io.leme.bench.gateway.RunningServer;
-import io.leme.bench.gateway.http.KubeconfigFile;
+import io.leme.bench.http.KubeconfigFile;
 import io.leme.bench.scale.ScalePlan;
 import io.leme.bench.scale.ScaleReport;
 import io.leme.bench.scale.ScaleRun;

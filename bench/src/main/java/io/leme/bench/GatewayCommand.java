@@ -1,17 +1,17 @@
 package io.leme.bench;
 
 import io.leme.bench.gateway.ColdRun;
+import io.leme.bench.gateway.FirstCreatesRun;
 import io.leme.bench.gateway.GatewayPlan;
 import io.leme.bench.gateway.GatewayRun;
 import io.leme.bench.gateway.GatewayScenario;
 import io.leme.bench.gateway.GatewayScenario.Group;
+import io.leme.bench.gateway.GatewayTraining;
+import io.leme.bench.gateway.LargeObjectRun;
 import io.leme.bench.gateway.ServerSource;
-import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.bench.gateway.http.KubeconfigFile;
-import io.leme.bench.gateway.train.GatewayTraining;
-import io.leme.bench.gateway.write.FirstCreatesRun;
-import io.leme.bench.gateway.write.LargeObjectRun;
-import io.leme.bench.gateway.write.WriteSizes;
+import io.leme.bench.gateway.WriteSizes;
+import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.KubeconfigFile;
 import io.leme.bench.report.JsonLines;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.StepTable;

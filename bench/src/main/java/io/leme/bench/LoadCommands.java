@@ -8,7 +8,7 @@ import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Target;
-import io.leme.bench.load.watch.WatchLoad;
+import io.leme.bench.load.WatchLoad;
 import io.leme.common.cli.CommandLine;
 import java.net.URI;
 import java.util.Locale;

@@ -9,7 +9,7 @@ import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.watch.WatchedUpdates;
+import io.leme.bench.load.WatchedUpdates;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.leme.bench;
 
 import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.gateway.http.HttpProtocol;
 import io.leme.bench.history.HistoryDirectory;
 import io.leme.bench.history.HistoryPlan;
 import io.leme.bench.history.HistoryRun;
 import io.leme.bench.history.WrittenHistory;
+import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.overload.OverloadPlan;
 import io.leme.bench.overload.OverloadRun;
 import io.leme.bench.overload.OverloadScenario;

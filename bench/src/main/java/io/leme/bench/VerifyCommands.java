@@ -1,13 +1,13 @@
 package io.leme.bench;
 
 import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
-import io.leme.bench.verify.StoreRound;
 import io.leme.bench.verify.cluster.StoreUnderTest;
 import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.gateway.GatewayFaultKind;
 import io.leme.bench.verify.gateway.GatewayRound;
-import io.leme.bench.verify.report.CampaignReport;
+import io.leme.bench.verify.store.StoreRound;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
 import io.leme.bench.load.StoreFiller;
-import io.leme.bench.load.watch.WatchedUpdates;
+import io.leme.bench.load.WatchedUpdates;
 import io.leme.bench.report.Figure;
 import java.time.Duration;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.leme.bench.compare;
 
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.load.CatchUpLoad;
 import io.leme.bench.load.Connections;
 import io.leme.bench.load.KeyGenerator;
+import io.leme.bench.load.ManyWatchersLoad;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.watch.CatchUpLoad;
-import io.leme.bench.load.watch.ManyWatchersLoad;
-import io.leme.bench.load.watch.StalledWatchLoad;
-import io.leme.bench.load.watch.WatchLoad;
+import io.leme.bench.load.StalledWatchLoad;
+import io.leme.bench.load.WatchLoad;
 import io.leme.bench.report.Figure;
 
 /// Workloads with watchers.

@@ -1,9 +1,9 @@
 package io.leme.bench.gateway;
 
 import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.gateway.http.ApiEndpoint;
-import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.bench.gateway.http.LocalTlsServer;
+import io.leme.bench.http.ApiEndpoint;
+import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.LocalTlsServer;
 import io.leme.machinery.pki.PkiDirectory;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;

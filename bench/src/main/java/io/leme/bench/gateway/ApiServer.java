@@ -1,6 +1,6 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.ApiEndpoint;
+import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.report.Figure;
 import java.io.IOException;
 import java.util.List;

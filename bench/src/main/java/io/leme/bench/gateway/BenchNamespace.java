@@ -2,10 +2,10 @@ package io.leme.bench.gateway;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.bench.gateway.body.ReplicaSetPods;
-import io.leme.bench.gateway.http.BlockingResponse;
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.OutgoingRequest;
+import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.http.BlockingResponse;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;

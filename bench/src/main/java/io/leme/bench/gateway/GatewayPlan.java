@@ -1,6 +1,6 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.load.Phases;
 import io.leme.common.lifecycle.Closer;
 import java.io.IOException;

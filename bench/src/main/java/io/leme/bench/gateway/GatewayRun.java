@@ -1,6 +1,6 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.http.HttpConnections;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Phases;
 import io.leme.bench.report.Figure;

@@ -1,7 +1,7 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.ResponseHandler;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.ResponseHandler;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReferenceArray;

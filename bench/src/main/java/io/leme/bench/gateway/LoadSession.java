@@ -1,7 +1,7 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.HttpConnector;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.HttpConnector;
 import io.leme.bench.load.Measurement;
 import java.io.IOException;
 import java.util.function.Consumer;

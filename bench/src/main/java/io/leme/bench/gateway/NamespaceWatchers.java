@@ -1,9 +1,9 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.BlockingResponse;
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.OutgoingRequest;
-import io.leme.bench.gateway.http.ResponseHandler;
+import io.leme.bench.http.BlockingResponse;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.OutgoingRequest;
+import io.leme.bench.http.ResponseHandler;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Measurement;

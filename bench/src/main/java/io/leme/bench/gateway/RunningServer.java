@@ -1,6 +1,6 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.ApiEndpoint;
+import io.leme.bench.http.ApiEndpoint;
 import java.util.List;
 
 /// An API server that runs already, of any program.

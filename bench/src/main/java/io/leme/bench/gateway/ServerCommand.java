@@ -2,11 +2,11 @@ package io.leme.bench.gateway;
 
 import io.leme.bench.cluster.DataDirectory;
 import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.gateway.http.ApiEndpoint;
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.HttpConnector;
-import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.bench.gateway.http.OutgoingRequest;
+import io.leme.bench.http.ApiEndpoint;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.HttpConnector;
+import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.OutgoingRequest;
 import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.leme.bench.gateway;
 
 import io.leme.bench.cluster.LocalGateway;
 import io.leme.bench.cluster.ProcessUsage;
-import io.leme.bench.gateway.http.ApiEndpoint;
+import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.report.Figure;
 import io.leme.common.lifecycle.Closer;
 import java.io.IOException;

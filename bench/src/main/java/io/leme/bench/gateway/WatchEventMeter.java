@@ -1,6 +1,6 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.gateway.http.ResponseHandler;
+import io.leme.bench.http.ResponseHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

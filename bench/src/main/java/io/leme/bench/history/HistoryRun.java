@@ -3,7 +3,7 @@ package io.leme.bench.history;
 import io.leme.bench.cluster.DataDirectory;
 import io.leme.bench.cluster.LocalGateway;
 import io.leme.bench.cluster.ProcessUsage;
-import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.http.HttpConnections;
 import io.leme.bench.report.Spread;
 import java.io.IOException;
 import java.util.SplittableRandom;

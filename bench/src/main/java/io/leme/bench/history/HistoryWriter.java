@@ -1,6 +1,6 @@
 package io.leme.bench.history;
 
-import io.leme.bench.gateway.body.ReplicaSetPods;
+import io.leme.bench.body.ReplicaSetPods;
 import io.leme.client.LemeClient;
 import io.leme.client.history.Locator;
 import io.leme.client.history.Moment;

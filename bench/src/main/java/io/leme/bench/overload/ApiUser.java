@@ -2,12 +2,12 @@ package io.leme.bench.overload;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.gateway.http.ApiEndpoint;
-import io.leme.bench.gateway.http.BlockingResponse;
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.HttpConnector;
-import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.bench.gateway.http.OutgoingRequest;
+import io.leme.bench.http.ApiEndpoint;
+import io.leme.bench.http.BlockingResponse;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.HttpConnector;
+import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.OutgoingRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

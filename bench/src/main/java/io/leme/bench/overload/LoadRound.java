@@ -1,6 +1,6 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.http.HttpProtocol;
 import java.io.IOException;
 
 /// One round of a scenario whose objects exist.

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.bench.gateway.RequestBodies;
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.bench.gateway.http.OutgoingRequest;
-import io.leme.bench.gateway.http.ResponseHandler;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.OutgoingRequest;
+import io.leme.bench.http.ResponseHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.leme.bench.overload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.OutgoingRequest;
-import io.leme.bench.gateway.http.ResponseHandler;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.OutgoingRequest;
+import io.leme.bench.http.ResponseHandler;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.time.Duration;

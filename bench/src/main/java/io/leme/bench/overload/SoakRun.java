@@ -1,6 +1,6 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.report.TimeChart;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.bench.gateway.http.OutgoingRequest;
+import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.load.Connections;
 import io.leme.bench.load.GrpcLoad;
 import io.leme.bench.load.Load;

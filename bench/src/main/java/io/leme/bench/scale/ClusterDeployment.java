@@ -1,9 +1,9 @@
 package io.leme.bench.scale;
 
+import io.leme.bench.body.ReplicaSetPods;
 import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.gateway.body.ReplicaSetPods;
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.OutgoingRequest;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

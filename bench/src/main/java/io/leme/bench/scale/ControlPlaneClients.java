@@ -1,9 +1,5 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.scale.client.ApiConnection;
-import io.leme.bench.scale.client.ClientLoop;
-import io.leme.bench.scale.client.ClusterCall;
-import io.leme.bench.scale.client.InformerWatch;
 import java.util.List;
 import java.util.Map;
 

@@ -3,8 +3,6 @@ package io.leme.bench.scale;
 import io.leme.bench.cluster.ProcessUsage;
 import io.leme.bench.report.Spread;
 import io.leme.bench.report.TextTable;
-import io.leme.bench.scale.client.ClusterCall;
-import io.leme.bench.scale.client.Observations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

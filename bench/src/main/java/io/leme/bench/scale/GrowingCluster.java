@@ -1,11 +1,7 @@
 package io.leme.bench.scale;
 
 import io.leme.bench.cluster.ProcessUsage;
-import io.leme.bench.gateway.http.OutgoingRequest;
-import io.leme.bench.scale.client.ApiConnection;
-import io.leme.bench.scale.client.CallFailure;
-import io.leme.bench.scale.client.ClientLoop;
-import io.leme.bench.scale.client.ClusterCall;
+import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.ArrayList;

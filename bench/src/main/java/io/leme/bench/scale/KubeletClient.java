@@ -1,12 +1,7 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.gateway.body.ReplicaSetPods;
-import io.leme.bench.gateway.http.OutgoingRequest;
-import io.leme.bench.scale.client.ApiConnection;
-import io.leme.bench.scale.client.ClientLoop;
-import io.leme.bench.scale.client.ClusterCall;
-import io.leme.bench.scale.client.InformerWatch;
-import io.leme.bench.scale.client.ObjectHead;
+import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

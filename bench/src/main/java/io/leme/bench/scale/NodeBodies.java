@@ -1,6 +1,6 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.gateway.body.ProtobufBodies;
+import io.leme.bench.body.ProtobufBodies;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;

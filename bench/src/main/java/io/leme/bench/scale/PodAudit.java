@@ -1,11 +1,7 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.gateway.body.ReplicaSetPods;
-import io.leme.bench.scale.client.ApiConnection;
-import io.leme.bench.scale.client.ApiConnection.ListPage;
-import io.leme.bench.scale.client.CallFailure;
-import io.leme.bench.scale.client.ClientLoop;
-import io.leme.bench.scale.client.ClusterCall;
+import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.scale.ApiConnection.ListPage;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

@@ -1,11 +1,6 @@
 package io.leme.bench.scale;
 
 import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.scale.client.ApiConnection;
-import io.leme.bench.scale.client.CallFailure;
-import io.leme.bench.scale.client.ClientLoop;
-import io.leme.bench.scale.client.ClusterCall;
-import io.leme.bench.scale.client.PacedWork;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

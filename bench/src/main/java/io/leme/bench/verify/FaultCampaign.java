@@ -1,9 +1,6 @@
 package io.leme.bench.verify;
 
 import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.verify.report.CampaignPage;
-import io.leme.bench.verify.report.CampaignReport;
-import io.leme.bench.verify.report.RoundReport;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.leme.bench.workloads;
 
-import io.leme.bench.gateway.http.ResponseHandler;
+import io.leme.bench.http.ResponseHandler;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.leme.bench.workloads;
 
-import io.leme.bench.gateway.http.HttpConnections;
-import io.leme.bench.gateway.http.OutgoingRequest;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.OutgoingRequest;
 import java.io.IOException;
 
 /// The requests of test cases that each begin with the same saved cluster.

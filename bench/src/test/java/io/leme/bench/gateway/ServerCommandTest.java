@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.cluster.ServerPorts;
-import io.leme.bench.gateway.http.ApiEndpoint;
+import io.leme.bench.http.ApiEndpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

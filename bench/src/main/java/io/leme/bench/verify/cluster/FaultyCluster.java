@@ -4,6 +4,7 @@ import io.leme.bench.cluster.Link;
 import io.leme.bench.cluster.LinkProxy;
 import io.leme.bench.cluster.MemberAddress;
 import io.leme.bench.cluster.SystemCommand;
+import io.leme.bench.load.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.leme.bench.verify.fault;
 
-import io.leme.bench.verify.cluster.Polling;
-import io.leme.bench.verify.report.FaultSpan;
-import io.leme.bench.verify.report.PromiseViolation;
+import io.leme.bench.load.Polling;
+import io.leme.bench.verify.FaultSpan;
+import io.leme.bench.verify.PromiseViolation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.leme.bench.verify.fault;
 
+import io.leme.bench.load.Polling;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
-import io.leme.bench.verify.cluster.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

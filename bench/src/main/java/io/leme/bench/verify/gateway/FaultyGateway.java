@@ -4,7 +4,7 @@ import io.leme.bench.cluster.Link;
 import io.leme.bench.cluster.LinkProxy;
 import io.leme.bench.cluster.ServerPorts;
 import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.verify.cluster.Polling;
+import io.leme.bench.load.Polling;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

@@ -1,11 +1,10 @@
 package io.leme.bench.verify.gateway;
 
+import io.leme.bench.load.Polling;
+import io.leme.bench.verify.PromiseViolation;
 import io.leme.bench.verify.cluster.FaultyCluster;
-import io.leme.bench.verify.cluster.Polling;
 import io.leme.bench.verify.fault.StoreFaults;
 import io.leme.bench.verify.fault.SystemUnderFaults;
-import io.leme.bench.verify.gateway.client.GatewayRecording;
-import io.leme.bench.verify.report.PromiseViolation;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,6 @@ package io.leme.bench.verify.gateway;
 import io.leme.bench.cluster.Link;
 import io.leme.bench.verify.fault.Fault;
 import io.leme.bench.verify.fault.FaultType;
-import io.leme.bench.verify.gateway.check.RuleBoundCheck;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,9 +1,6 @@
 package io.leme.bench.verify.gateway;
 
 import io.leme.bench.cluster.LocalGateway;
-import io.leme.bench.verify.gateway.client.GatewayCaller;
-import io.leme.bench.verify.gateway.client.GatewayRecording;
-import io.leme.bench.verify.gateway.client.GatewayTraffic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

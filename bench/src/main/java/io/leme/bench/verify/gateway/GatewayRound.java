@@ -1,6 +1,8 @@
 package io.leme.bench.verify.gateway;
 
 import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyClusterSettings;
 import io.leme.bench.verify.cluster.StoreUnderTest;
@@ -8,15 +10,7 @@ import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.fault.FaultSchedule;
 import io.leme.bench.verify.fault.FaultType;
 import io.leme.bench.verify.fault.StoreFaults;
-import io.leme.bench.verify.gateway.check.GatewayChecks;
-import io.leme.bench.verify.gateway.check.GatewayLie;
-import io.leme.bench.verify.gateway.client.GatewayRecording;
-import io.leme.bench.verify.gateway.client.GatewayTraffic;
-import io.leme.bench.verify.gateway.client.StoreChangeRecorder;
-import io.leme.bench.verify.gateway.history.GatewayHistory;
-import io.leme.bench.verify.gateway.history.GatewayHistory.Committed;
-import io.leme.bench.verify.report.PromiseViolation;
-import io.leme.bench.verify.report.RoundReport;
+import io.leme.bench.verify.gateway.GatewayHistory.Committed;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

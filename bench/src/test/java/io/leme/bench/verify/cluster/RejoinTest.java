@@ -15,6 +15,7 @@ import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
+import io.leme.bench.load.Polling;
 import io.leme.bench.load.Target;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;

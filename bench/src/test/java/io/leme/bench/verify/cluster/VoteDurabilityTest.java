@@ -3,6 +3,7 @@ package io.leme.bench.verify.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.load.Polling;
 import io.leme.fixtures.Programs;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.ratis.config.PeerIds;

@@ -2,8 +2,8 @@ package io.leme.bench.verify.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.verify.report.FaultSpan;
-import io.leme.bench.verify.report.PromiseViolation;
+import io.leme.bench.verify.FaultSpan;
+import io.leme.bench.verify.PromiseViolation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

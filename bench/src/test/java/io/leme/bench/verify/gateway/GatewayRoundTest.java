@@ -3,8 +3,8 @@ package io.leme.bench.verify.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.fault.FaultKind;
-import io.leme.bench.verify.report.RoundReport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;

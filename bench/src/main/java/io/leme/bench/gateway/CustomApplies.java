@@ -1,0 +1,99 @@
+package io.leme.bench.gateway;
+
+import io.leme.bench.body.WidgetConfigurations;
+import io.leme.bench.http.BlockingResponse;
+import io.leme.bench.http.OutgoingRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Server-side applies of the whole configuration of custom objects, with one field changed.
+public final class CustomApplies implements WriteLoad {
+    private static final String DEFINITIONS =
+            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String APPLY_PATCH = "application/apply-patch+yaml";
+    private static final Duration MAX_WAIT = Duration.ofSeconds(30);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
+
+    private final LoadSession session;
+    private final int objects;
+    private final String group;
+    private final String collection;
+    private final WidgetConfigurations widgets;
+    private final AtomicLong applies = new AtomicLong();
+
+    /// The group is named after the namespace, so that runs don't share a definition.
+    public CustomApplies(LoadSession session, int objects) {
+        String namespace = session.namespace().name();
+        this.session = session;
+        this.objects = objects;
+        this.group = namespace + ".example.com";
+        this.collection =
+                "/apis/"
+                        + group
+                        + "/v1/namespaces/"
+                        + namespace
+                        + "/"
+                        + WidgetConfigurations.PLURAL;
+        this.widgets = new WidgetConfigurations(group, objects);
+    }
+
+    /// Creates the definition and the objects.
+    public void start(GoClient client) throws IOException, InterruptedException {
+        var _ =
+                session.connections()
+                        .call(OutgoingRequest.post(DEFINITIONS, widgets.definition()))
+                        .await(201);
+        awaitStatus(collection, 200);
+        client.require("first applies", objects, _ -> next());
+    }
+
+    @Override
+    public OutgoingRequest next() {
+        long number = applies.getAndIncrement();
+        int widget = (int) (number % objects);
+        String path =
+                collection
+                        + "/"
+                        + WidgetConfigurations.name(widget)
+                        + "?fieldManager=operator&force=true";
+        return new OutgoingRequest(
+                HttpMethod.PATCH,
+                path,
+                widgets.configuration(widget, number),
+                APPLY_PATCH,
+                "application/json",
+                true);
+    }
+
+    /// Deletes the definition with its objects, if the server goes on.
+    void cleanUp() throws InterruptedException {
+        if (!session.server().outlivesRun()) {
+            return;
+        }
+        String definition = DEFINITIONS + "/" + WidgetConfigurations.PLURAL + "." + group;
+        try {
+            var _ = session.connections().call(OutgoingRequest.delete(definition)).await(200, 404);
+            awaitStatus(definition, 404);
+        } catch (IOException e) {
+            session.problems().accept(definition + " was not deleted: " + e.getMessage());
+        }
+    }
+
+    private void awaitStatus(String path, int status) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+        while (true) {
+            BlockingResponse response = session.connections().call(OutgoingRequest.get(path));
+            // A new resource answers 429 while its cache is filled.
+            var _ = response.await(200, 404, 429);
+            if (response.status() == status) {
+                return;
+            }
+            if (System.nanoTime() - deadline > 0) {
+                throw new IOException(path + " still answers " + response.status());
+            }
+            Thread.sleep(CHECK_INTERVAL);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.leme.bench.gateway;
+
+import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.http.OutgoingRequest;
+import io.leme.bench.report.Figure;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Strategic merge patches of one condition in the status of running pods, and their watchers.
+public final class StatusPatches implements WriteLoad, AutoCloseable {
+    /// Prime, so that consecutive patches are for pods that are far apart in the key space.
+    private static final long STRIDE = 7919;
+
+    private static final Duration MAX_STALL = Duration.ofSeconds(20);
+
+    private final DeploymentPods pods;
+    private final ProtobufWatchers watchers;
+    private final long stride;
+    private final AtomicLong patches = new AtomicLong();
+
+    private StatusPatches(DeploymentPods pods, ProtobufWatchers watchers) {
+        this.pods = pods;
+        this.watchers = watchers;
+        this.stride = pods.count() % STRIDE == 0 ? 1 : STRIDE;
+    }
+
+    /// Creates the pods, reports them as running, and opens the watches.
+    public static StatusPatches start(
+            LoadSession session, GoClient client, DeploymentPods pods, int watchers)
+            throws IOException, InterruptedException {
+        client.require("creates of pods", pods.count(), pods::create);
+        client.require("first statuses of pods", pods.count(), pods::reportRunning);
+        String collection = session.namespace().pods();
+        String page =
+                session.connections().call(OutgoingRequest.get(collection + "?limit=1")).await(200);
+        long version = Long.parseLong(ResourceVersionParser.first(page));
+        return new StatusPatches(
+                pods, ProtobufWatchers.open(session.connector(), collection, version, watchers));
+    }
+
+    @Override
+    public OutgoingRequest next() {
+        long number = patches.getAndIncrement();
+        return pods.patchStatus(
+                number * stride % pods.count(), ReplicaSetPods.conditionPatch(number));
+    }
+
+    @Override
+    public Optional<String> awaitEffects(long writes) throws InterruptedException {
+        return watchers.awaitChanges(writes, MAX_STALL);
+    }
+
+    @Override
+    public Map<Figure, Long> counts() {
+        return Map.of(Figure.ENDED_WATCHES, watchers.ends());
+    }
+
+    @Override
+    public void close() {
+        watchers.close();
+    }
+}

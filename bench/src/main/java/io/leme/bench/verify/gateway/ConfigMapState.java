@@ -1,0 +1,32 @@
+package io.leme.bench.verify.gateway;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// One version of a config map.
+///
+/// @param value unique to the write that has stored it
+/// @param color its label, by which some watches select
+public record ConfigMapState(String name, long version, String value, String color) {
+    /// As a gateway has served it.
+    public static ConfigMapState of(JsonNode object) {
+        return of(object, object.at("/metadata/resourceVersion").asLong());
+    }
+
+    public static ConfigMapState of(JsonNode object, long version) {
+        return new ConfigMapState(
+                object.at("/metadata/name").asText(),
+                version,
+                object.at("/data/value").asText(),
+                object.at("/metadata/labels/color").asText());
+    }
+
+    /// The items of a list, by name.
+    public static Map<String, ConfigMapState> itemsOf(JsonNode list) {
+        return list.path("items")
+                .valueStream()
+                .map(ConfigMapState::of)
+                .collect(Collectors.toMap(ConfigMapState::name, each -> each));
+    }
+}

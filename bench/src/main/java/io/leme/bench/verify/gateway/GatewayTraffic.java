@@ -1,0 +1,163 @@
+package io.leme.bench.verify.gateway;
+
+import io.leme.bench.load.Polling;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
+
+/// Runs all clients. Most of them stay with one gateway, so that a fault of the other one does not
+/// hold them up.
+public final class GatewayTraffic implements AutoCloseable {
+    /// The user whose role is tightened.
+    public static final String TENANT = "tenant";
+
+    static final String ADDRESS_PREFIX = "10.96.0.";
+
+    /// Small, so that the addresses that services get by chance collide too.
+    public static final String SERVICE_NETWORK = ADDRESS_PREFIX + "0/27";
+
+    private static final int CONFIG_MAP_CLIENTS = 2;
+    private static final int WATCH_CLIENTS = 3;
+
+    /// Of each gateway: those of config maps, two for services, and one for pods and for each rule.
+    private static final int PACED_CLIENTS = CONFIG_MAP_CLIENTS + 5;
+
+    private static final Duration TIGHTENING_PAUSE = Duration.ofSeconds(1);
+
+    private final List<Callers> gateways;
+    private final GatewayRecording recording;
+    private final SplittableRandom random;
+    private final List<Thread> threads = new ArrayList<>();
+    private final List<ListWatchClient> watchers = new ArrayList<>();
+
+    /// The users of one gateway.
+    public record Callers(GatewayCaller administrator, GatewayCaller tenant) {}
+
+    private interface ClientStep {
+        void run() throws InterruptedException;
+    }
+
+    public GatewayTraffic(
+            List<Callers> gateways, GatewayRecording recording, SplittableRandom random) {
+        this.gateways = List.copyOf(gateways);
+        this.recording = recording;
+        this.random = random;
+    }
+
+    /// Creates the namespaces, the rules and the quota.
+    public void prepare(Duration bound) throws IOException, InterruptedException {
+        for (String namespace :
+                List.of(
+                        ConfigMapClient.NAMESPACE,
+                        RuleClient.NAMESPACE,
+                        ScarcityClient.NAMESPACE)) {
+            create(
+                    Map.of("/api/v1/namespaces", "{'metadata':{'name':'%s'}}".formatted(namespace)),
+                    bound);
+        }
+        create(RuleClient.objects(), bound);
+        create(ScarcityClient.objects(), bound);
+        for (Callers each : gateways) {
+            if (!Polling.until(bound, () -> ScarcityClient.knowsQuota(each.administrator()))) {
+                throw new IOException(each.administrator().gateway() + " does not know the quota");
+            }
+        }
+    }
+
+    private void create(Map<String, String> objects, Duration bound)
+            throws IOException, InterruptedException {
+        GatewayCaller caller = gateways.getFirst().administrator();
+        for (Map.Entry<String, String> each : objects.entrySet()) {
+            var last = new AtomicReference<ApiAnswer>();
+            Polling.Condition exists =
+                    () -> {
+                        ApiAnswer answer = caller.send("POST", each.getKey(), each.getValue());
+                        last.set(answer);
+                        return answer.succeeded() || answer.reason().equals("AlreadyExists");
+                    };
+            if (!Polling.until(bound, exists)) {
+                throw new IOException("nothing can be created in " + each.getKey() + ": " + last);
+            }
+        }
+    }
+
+    /// @param rate the most requests in a second
+    public void start(int rate) {
+        Duration pause = Duration.ofSeconds((long) PACED_CLIENTS * gateways.size()).dividedBy(rate);
+        gateways.forEach(each -> startClientsOf(each, pause));
+        List<GatewayCaller> all = gateways.stream().map(Callers::administrator).toList();
+        for (int i = 0; i < WATCH_CLIENTS; i++) {
+            watchers.add(new ListWatchClient(all, recording, random.split()));
+            repeat(pause, watchers.getLast()::step);
+        }
+    }
+
+    private void startClientsOf(Callers gateway, Duration pause) {
+        GatewayCaller administrator = gateway.administrator();
+        for (int i = 0; i < CONFIG_MAP_CLIENTS; i++) {
+            String name = administrator.gateway() + "-" + i;
+            repeat(
+                    pause,
+                    new ConfigMapClient(name, administrator, recording, random.split())::step);
+        }
+        repeat(pause, new ScarcityClient(administrator, random.split())::changeService);
+        repeat(pause, new ScarcityClient(administrator, random.split())::changeService);
+        repeat(pause, new ScarcityClient(administrator, random.split())::changePod);
+        var rights = new RuleClient(recording, random.split());
+        var policies = new RuleClient(recording, random.split());
+        repeat(pause, () -> rights.probeRight(gateway.tenant()));
+        repeat(pause, () -> policies.probePolicy(administrator));
+        repeat(TIGHTENING_PAUSE, () -> rights.tighten(TightenedRule.RIGHT, administrator));
+        repeat(TIGHTENING_PAUSE, () -> policies.tighten(TightenedRule.POLICY, administrator));
+    }
+
+    /// @param pause on average
+    private void repeat(Duration pause, ClientStep step) {
+        RandomGenerator pauses = random.split();
+        threads.add(
+                Thread.ofVirtual()
+                        .name("verify-client")
+                        .start(() -> {
+                            try {
+                                while (true) {
+                                    Thread.sleep(
+                                            Duration.ofNanos(
+                                                    pauses.nextLong(1 + 2 * pause.toNanos())));
+                                    step.run();
+                                }
+                            } catch (InterruptedException _) {
+                                Thread.currentThread().interrupt();
+                            } catch (RuntimeException broken) {
+                                recording.addViolation("answers", "a client has failed: " + broken);
+                            }
+                        }));
+    }
+
+    /// Waits until each watch has passed all that was written so far, so that one that has gone
+    /// silent is noticed too.
+    public void requireWatchesToCatchUp(Duration bound) throws IOException, InterruptedException {
+        long newest = recording.newestVersion();
+        if (!Polling.until(
+                bound, () -> watchers.stream().allMatch(each -> each.reached() >= newest))) {
+            recording.addViolation("watches", "not all have reached version " + newest);
+        }
+    }
+
+    /// Returns when all requests are recorded.
+    @Override
+    public void close() {
+        threads.forEach(Thread::interrupt);
+        try {
+            for (Thread each : threads) {
+                each.join();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

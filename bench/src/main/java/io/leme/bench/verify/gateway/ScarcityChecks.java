@@ -1,0 +1,55 @@
+package io.leme.bench.verify.gateway;
+
+import io.leme.bench.verify.PromiseViolation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Checks that at no revision of the store two services share an address or a node port, or the
+/// pods exceed their quota.
+final class ScarcityChecks {
+    static final String ALLOCATIONS = "allocations";
+    static final String QUOTA = "quota";
+
+    private ScarcityChecks() {}
+
+    static List<PromiseViolation> allocationViolations(GatewayHistory history) {
+        List<PromiseViolation> violations = new ArrayList<>();
+        Map<String, Set<String>> services = new TreeMap<>();
+        for (StoredChange<Set<String>> change : history.committed().services()) {
+            change.applyTo(services);
+            services.forEach((other, values) -> {
+                if (!other.equals(change.name())
+                        && !Collections.disjoint(values, change.state().orElse(Set.of()))) {
+                    violations.add(
+                            new PromiseViolation(
+                                    ALLOCATIONS,
+                                    change.nanos(),
+                                    "%s, while %s has %s".formatted(change, other, values)));
+                }
+            });
+        }
+        return violations;
+    }
+
+    static List<PromiseViolation> quotaViolations(GatewayHistory history) {
+        List<PromiseViolation> violations = new ArrayList<>();
+        Map<String, Integer> cpus = new TreeMap<>();
+        for (StoredChange<Integer> change : history.committed().pods()) {
+            change.applyTo(cpus);
+            int sum = cpus.values().stream().mapToInt(Integer::intValue).sum();
+            if (cpus.size() > GatewayHistory.MAX_PODS || sum > GatewayHistory.MAX_CPUS) {
+                violations.add(
+                        new PromiseViolation(
+                                QUOTA,
+                                change.nanos(),
+                                "at revision %d the pods request %s"
+                                        .formatted(change.revision(), cpus)));
+            }
+        }
+        return violations;
+    }
+}

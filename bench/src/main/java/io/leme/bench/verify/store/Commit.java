@@ -1,0 +1,13 @@
+package io.leme.bench.verify.store;
+
+import io.leme.wire.kv.Event;
+import java.util.List;
+
+/// The events of one revision.
+///
+/// @param receivedNanos when the watch that records all revisions got them
+public record Commit(long revision, List<Event> events, long receivedNanos) {
+    public Commit {
+        events = List.copyOf(events);
+    }
+}

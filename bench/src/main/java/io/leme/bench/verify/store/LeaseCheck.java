@@ -1,0 +1,157 @@
+package io.leme.bench.verify.store;
+
+import com.google.protobuf.ByteString;
+import io.leme.bench.verify.PromiseViolation;
+import io.leme.wire.kv.Event;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// Checks that no lease ended before the time that its client was promised, that all its keys ended
+/// with it in one revision, and that a lock had one holder at a time.
+final class LeaseCheck {
+    private final History history;
+    private final RecordedKeySpace keys;
+    private final Sightings sightings;
+    private final Map<Long, LeaseLife> leases;
+    private final Set<Long> ended = new HashSet<>();
+    private final List<PromiseViolation> violations = new ArrayList<>();
+
+    LeaseCheck(History history, RecordedKeySpace keys, Sightings sightings) {
+        this.history = history;
+        this.keys = keys;
+        this.sightings = sightings;
+        this.leases =
+                history.leases().stream()
+                        .collect(Collectors.toMap(LeaseLife::id, Function.identity()));
+    }
+
+    /// Whether the revision is the end of a lease, or the key of a lock.
+    static boolean isMadeByStore(Commit commit) {
+        Event first = commit.events().getFirst();
+        ByteString key = first.getKv().getKey();
+        return KeyLayout.isLockKey(key)
+                || (first.getType() == Event.EventType.DELETE
+                        && KeySpan.ofPrefix(KeyLayout.LEASED).contains(key));
+    }
+
+    List<PromiseViolation> run() {
+        for (Commit commit : history.commits()) {
+            if (commit.events().getFirst().getType() == Event.EventType.PUT) {
+                checkPut(commit);
+            } else if (isMadeByStore(commit)) {
+                checkEnd(commit);
+            }
+        }
+        history.leases().forEach(this::checkAnswers);
+        history.kvCalls().forEach(this::checkLockHolder);
+        return violations;
+    }
+
+    private void checkPut(Commit commit) {
+        long id = commit.events().getFirst().getKv().getLease();
+        LeaseLife lease = leases.get(id);
+        boolean revoked =
+                lease != null
+                        && lease.revokedAtRevision().orElse(Long.MAX_VALUE) < commit.revision();
+        if (ended.contains(id) || revoked) {
+            report(commit.receivedNanos(), id, "had ended before " + MessageText.of(commit));
+        }
+    }
+
+    private void checkEnd(Commit commit) {
+        long before = commit.revision() - 1;
+        long seen = sightings.firstNanos(commit.revision());
+        long id =
+                keys.at(before, commit.events().getFirst().getKv().getKey())
+                        .map(KeyValue::getLease)
+                        .orElse(0L);
+        Set<ByteString> deleted =
+                commit.events().stream()
+                        .map(event -> event.getKv().getKey())
+                        .collect(Collectors.toSet());
+        if (id == 0 || !deleted.equals(keysOf(id, before))) {
+            report(seen, id, "had other keys than those of " + MessageText.of(commit));
+            return;
+        }
+        ended.add(id);
+        // A lease that no client knows comes from a snapshot.
+        LeaseLife lease = leases.get(id);
+        if (lease != null && !lease.mayHaveEnded(seen)) {
+            report(
+                    seen,
+                    id,
+                    "lost its keys at revision %d, %s"
+                            .formatted(commit.revision(), early(lease, seen)));
+        }
+    }
+
+    private void checkAnswers(LeaseLife lease) {
+        lease.reportedGone()
+                .ifPresent(nanos -> {
+                    if (!lease.mayHaveEnded(nanos)) {
+                        report(nanos, lease.id(), "was reported gone " + early(lease, nanos));
+                    }
+                });
+        lease.revokedAtRevision()
+                .ifPresent(revision -> {
+                    if (!keysOf(lease.id(), revision).isEmpty()) {
+                        report(
+                                lease.released().orElseThrow(),
+                                lease.id(),
+                                "kept keys after its revocation");
+                    }
+                });
+    }
+
+    /// A client writes the guarded key if it was given the lock and its key still exists. That key
+    /// then has to be the oldest of the lock.
+    private void checkLockHolder(Call<TxnRequest, TxnResponse> call) {
+        Optional<TxnResponse> response = call.outcome().value().filter(TxnResponse::getSucceeded);
+        if (response.isEmpty() || call.request().getCompareCount() == 0) {
+            return;
+        }
+        ByteString key = call.request().getCompare(0).getKey();
+        if (KeyLayout.isLockKey(key)) {
+            keys
+                    .at(
+                            response.get().getHeader().getRevision(),
+                            KeySpan.ofPrefix(KeyLayout.LOCK + "/"))
+                    .stream()
+                    .min(Comparator.comparingLong(KeyValue::getCreateRevision))
+                    .filter(holder -> !holder.getKey().equals(key))
+                    .ifPresent(holder ->
+                            violations.add(
+                                    Promise.LOCKS.broken(
+                                            call.returned(),
+                                            holder.getKey().toStringUtf8()
+                                                    + " held the lock when "
+                                                    + call)));
+        }
+    }
+
+    private Set<ByteString> keysOf(long lease, long revision) {
+        return keys.at(revision, KeySpan.ALL).stream()
+                .filter(kv -> kv.getLease() == lease)
+                .map(KeyValue::getKey)
+                .collect(Collectors.toSet());
+    }
+
+    private static String early(LeaseLife lease, long nanos) {
+        return (lease.promisedUntil() - nanos) / 1_000_000
+                + " ms before the time that was promised";
+    }
+
+    private void report(long nanos, long lease, String text) {
+        violations.add(Promise.LEASES.broken(nanos, "lease %d %s".formatted(lease, text)));
+    }
+}

@@ -1,0 +1,135 @@
+package io.leme.bench.verify.store;
+
+import io.leme.bench.verify.LatencyTimeline;
+import io.leme.bench.verify.PromiseViolation;
+import io.leme.wire.rpc.CompactionResponse;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Collects the history while the clients run.
+///
+/// Thread-safe.
+public final class Recording {
+    private final RangeResponse base;
+    private final LatencyTimeline timeline = new LatencyTimeline();
+    private final Queue<Commit> commits = new ConcurrentLinkedQueue<>();
+    private final Queue<Call<TxnRequest, TxnResponse>> kvCalls = new ConcurrentLinkedQueue<>();
+    private final Queue<Call<Long, CompactionResponse>> compactions = new ConcurrentLinkedQueue<>();
+    private final Queue<WatchRecord> watches = new ConcurrentLinkedQueue<>();
+    private final Queue<LeaseLife> leases = new ConcurrentLinkedQueue<>();
+    private final Queue<PromiseViolation> violations = new ConcurrentLinkedQueue<>();
+    private final AtomicLong values = new AtomicLong();
+    private final AtomicLong seenRevision;
+    private volatile long recordedRevision;
+    private volatile long lastWriteInvoked = System.nanoTime();
+    private volatile long lastReadInvoked = System.nanoTime();
+    private volatile boolean spaceExceeded;
+
+    /// @param base all keys before the clients begin
+    public Recording(RangeResponse base) {
+        this.base = base;
+        this.recordedRevision = baseRevision();
+        this.seenRevision = new AtomicLong(baseRevision());
+    }
+
+    public History history() {
+        return new History(
+                base,
+                List.copyOf(commits),
+                List.copyOf(kvCalls),
+                List.copyOf(compactions),
+                List.copyOf(watches),
+                List.copyOf(leases));
+    }
+
+    public LatencyTimeline timeline() {
+        return timeline;
+    }
+
+    /// Those that are found before the history is checked.
+    public List<PromiseViolation> violations() {
+        return List.copyOf(violations);
+    }
+
+    /// Whether a write and a linearizable read have succeeded that were sent after this time.
+    public boolean servedSince(long nanos) {
+        return lastWriteInvoked - nanos > 0 && lastReadInvoked - nanos > 0;
+    }
+
+    /// Whether a write was refused for lack of space since the last call.
+    public boolean takeSpaceExceeded() {
+        boolean was = spaceExceeded;
+        spaceExceeded = false;
+        return was;
+    }
+
+    /// Whether the events of all revisions that clients have seen are recorded.
+    public boolean isComplete() {
+        return recordedRevision >= seenRevision();
+    }
+
+    /// The last revision whose events are recorded.
+    long recordedRevision() {
+        return recordedRevision;
+    }
+
+    long baseRevision() {
+        return base.getHeader().getRevision();
+    }
+
+    /// The highest revision of any response.
+    long seenRevision() {
+        return seenRevision.get();
+    }
+
+    /// A value that no other request has.
+    String uniqueValue() {
+        return "v" + values.incrementAndGet();
+    }
+
+    void addKvCall(Call<TxnRequest, TxnResponse> call) {
+        kvCalls.add(call);
+        if (call.outcome().failedWith("database space exceeded")) {
+            spaceExceeded = true;
+        }
+        call.outcome()
+                .value()
+                .ifPresent(response -> {
+                    seenRevision.accumulateAndGet(response.getHeader().getRevision(), Math::max);
+                    if (Transactions.hasWritten(response)
+                            && response.getResponses(0).hasResponsePut()) {
+                        lastWriteInvoked = call.invoked();
+                    } else if (Transactions.onlyRange(call.request())
+                            .filter(range -> !range.getSerializable())
+                            .isPresent()) {
+                        lastReadInvoked = call.invoked();
+                    }
+                });
+    }
+
+    void addCompaction(Call<Long, CompactionResponse> call) {
+        compactions.add(call);
+    }
+
+    void add(Commit commit) {
+        commits.add(commit);
+        recordedRevision = commit.revision();
+    }
+
+    void add(WatchRecord watch) {
+        watches.add(watch);
+    }
+
+    void add(LeaseLife lease) {
+        leases.add(lease);
+    }
+
+    void add(PromiseViolation violation) {
+        violations.add(violation);
+    }
+}

@@ -1,0 +1,104 @@
+package io.leme.bench.verify.store;
+
+import io.grpc.MethodDescriptor;
+import io.leme.bench.verify.cluster.CallOutcome;
+import io.leme.bench.verify.cluster.FaultyCluster;
+import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.MemberCalls;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.ResponseOp;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/// The way of one client to the cluster. It stays with a member for some calls, and turns to a
+/// random one after a failure, so that requests keep arriving at members that are paused or cut
+/// off.
+final class RoamingCaller {
+    /// The time that a member that hangs costs a client.
+    private static final Duration DEADLINE = Duration.ofMillis(1500);
+
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
+    private static final int MEAN_CALLS_AT_ONE_MEMBER = 40;
+
+    private final FaultyCluster cluster;
+    private final Recording recording;
+    private final RandomGenerator random;
+    private FaultyMember member;
+
+    RoamingCaller(FaultyCluster cluster, Recording recording, RandomGenerator random) {
+        this.cluster = cluster;
+        this.recording = recording;
+        this.random = random;
+        this.member = anyMember();
+    }
+
+    FaultyMember anyMember() {
+        List<FaultyMember> members = cluster.members();
+        return members.get(random.nextInt(members.size()));
+    }
+
+    <Q, R> Call<Q, R> call(MethodDescriptor<Q, R> method, Q request) {
+        long invoked = System.nanoTime();
+        CallOutcome<R> outcome = new MemberCalls(member).call(method, request, DEADLINE);
+        var call = new Call<>(member.name(), invoked, System.nanoTime(), request, outcome);
+        recording.timeline().add(invoked, call.returned(), outcome.isAnswered());
+        if (!outcome.isAnswered() || random.nextInt(MEAN_CALLS_AT_ONE_MEMBER) == 0) {
+            member = anyMember();
+        }
+        if (!outcome.isAnswered()) {
+            pause(PAUSE_AFTER_FAILURE);
+        }
+        return call;
+    }
+
+    /// Sends a transaction of one request without comparisons by the RPC of that request, and
+    /// records the call.
+    Call<TxnRequest, TxnResponse> send(TxnRequest txn) {
+        boolean single = txn.getCompareCount() == 0 && txn.getSuccessCount() == 1;
+        RequestOp op = single ? txn.getSuccess(0) : RequestOp.getDefaultInstance();
+        ResponseOp.Builder result = ResponseOp.newBuilder();
+        Call<?, TxnResponse> sent =
+                switch (op.getRequestCase()) {
+                    case REQUEST_RANGE ->
+                            asTxn(
+                                    call(KVGrpc.getRangeMethod(), op.getRequestRange()),
+                                    range ->
+                                            Transactions.of(
+                                                    range.getHeader(),
+                                                    result.setResponseRange(range)));
+                    case REQUEST_PUT ->
+                            asTxn(
+                                    call(KVGrpc.getPutMethod(), op.getRequestPut()),
+                                    put ->
+                                            Transactions.of(
+                                                    put.getHeader(), result.setResponsePut(put)));
+                    case REQUEST_DELETE_RANGE ->
+                            asTxn(
+                                    call(KVGrpc.getDeleteRangeMethod(), op.getRequestDeleteRange()),
+                                    deleted ->
+                                            Transactions.of(
+                                                    deleted.getHeader(),
+                                                    result.setResponseDeleteRange(deleted)));
+                    case REQUEST_TXN, REQUEST_NOT_SET -> call(KVGrpc.getTxnMethod(), txn);
+                };
+        var call = new Call<>(sent.member(), sent.invoked(), sent.returned(), txn, sent.outcome());
+        recording.addKvCall(call);
+        return call;
+    }
+
+    private static <Q, R> Call<Q, TxnResponse> asTxn(
+            Call<Q, R> call, Function<R, TxnResponse> conversion) {
+        return call.withOutcome(call.outcome().map(conversion));
+    }
+
+    /// Waits for a random time with this mean.
+    void pause(Duration mean) {
+        LockSupport.parkNanos(random.nextLong(2 * mean.toNanos() + 1));
+    }
+}

@@ -1,0 +1,194 @@
+package io.leme.bench.verify.store;
+
+import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.RoundReport;
+import io.leme.bench.verify.cluster.CallOutcome;
+import io.leme.bench.verify.cluster.FaultyCluster;
+import io.leme.bench.verify.cluster.FaultyClusterSettings;
+import io.leme.bench.verify.cluster.MemberCalls;
+import io.leme.bench.verify.cluster.StoreUnderTest;
+import io.leme.bench.verify.fault.FaultKind;
+import io.leme.bench.verify.fault.FaultSchedule;
+import io.leme.bench.verify.fault.SavedSnapshot;
+import io.leme.bench.verify.fault.StoreFaults;
+import io.leme.bench.verify.fault.SystemUnderFaults;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+
+/// A round on a store. If snapshots are among the faults, its last quarter runs on a cluster that
+/// is restored from one.
+///
+/// @param sizes of clusters, which the seeds take in turn
+/// @param rate the most requests for keys in a second
+/// @param bound within which a connected quorum has to serve
+/// @param everyKind whether the round goes on until each kind of fault has happened
+public record StoreRound(
+        StoreUnderTest store,
+        List<Integer> sizes,
+        Set<FaultKind> kinds,
+        int rate,
+        Duration bound,
+        boolean everyKind)
+        implements FaultCampaign.Round {
+    private static final List<Integer> ELECTION_MILLIS = List.of(500, 1000);
+
+    /// With the smaller ones, a member that was away needs a copy of the state.
+    private static final List<Integer> SNAPSHOT_COUNTS = List.of(100, 1000, 10_000);
+
+    private static final int RESTORED_SHARE_DIVISOR = 4;
+
+    /// @param snapshot the last one that was saved
+    private record ClusterRun(
+            RoundReport report, History history, Optional<SavedSnapshot> snapshot) {}
+
+    public StoreRound {
+        sizes = List.copyOf(sizes);
+        kinds = Set.copyOf(kinds);
+    }
+
+    @Override
+    public List<RoundReport> run(long seed, Duration duration, Path directory)
+            throws IOException, InterruptedException {
+        var random = new SplittableRandom(seed);
+        FaultyClusterSettings settings = settings(seed, random);
+        Duration restored =
+                kinds.contains(FaultKind.SNAPSHOT)
+                        ? duration.dividedBy(RESTORED_SHARE_DIVISOR)
+                        : Duration.ZERO;
+        ClusterRun first;
+        try (var cluster = FaultyCluster.start(settings, directory)) {
+            first =
+                    run(
+                            cluster,
+                            seed,
+                            random.split(),
+                            duration.minus(restored),
+                            directory,
+                            Optional.empty());
+        }
+        if (!first.report().passed() || first.snapshot().isEmpty()) {
+            return List.of(first.report());
+        }
+        try (var cluster =
+                FaultyCluster.restore(settings, directory, first.snapshot().get().file())) {
+            return List.of(
+                    first.report(),
+                    run(cluster, seed, random.split(), restored, directory, Optional.of(first))
+                            .report());
+        }
+    }
+
+    private FaultyClusterSettings settings(long seed, RandomGenerator random) {
+        return new FaultyClusterSettings(
+                store,
+                sizes.get(Math.floorMod(seed, sizes.size())),
+                Duration.ofMillis(ELECTION_MILLIS.get(random.nextInt(ELECTION_MILLIS.size()))),
+                SNAPSHOT_COUNTS.get(random.nextInt(SNAPSHOT_COUNTS.size())),
+                kinds.contains(FaultKind.FULL_DISK) || kinds.contains(FaultKind.POWER_CUT),
+                kinds.contains(FaultKind.CLOCK_JUMP));
+    }
+
+    /// @param origin from whose snapshot the cluster was restored
+    private ClusterRun run(
+            FaultyCluster cluster,
+            long seed,
+            SplittableRandom random,
+            Duration duration,
+            Path directory,
+            Optional<ClusterRun> origin)
+            throws IOException, InterruptedException {
+        var recording = new Recording(readAll(cluster));
+        var faults = new StoreFaults(cluster, directory);
+        var schedule =
+                new FaultSchedule(
+                        faults.types(kinds),
+                        new StoreAvailability(cluster, faults, recording),
+                        bound,
+                        random.split());
+        FaultSchedule.ScheduleResult result;
+        var violations = new ArrayList<PromiseViolation>();
+        try (var traffic = new Traffic(cluster, recording, rate, random.split())) {
+            result =
+                    everyKind && origin.isEmpty()
+                            ? schedule.runEveryKind(duration)
+                            : schedule.run(duration);
+            traffic.stop();
+            violations.addAll(result.violations());
+            if (violations.isEmpty()) {
+                new FinalStateCheck(cluster, recording, bound).run().ifPresent(violations::add);
+            }
+        }
+        History history = recording.history();
+        violations.addAll(recording.violations());
+        // A cluster that has stopped serving may have left the last revisions unrecorded.
+        if (violations.isEmpty() || recording.isComplete()) {
+            violations.addAll(HistoryChecks.violations(history));
+        }
+        origin.flatMap(run ->
+                        HistoryChecks.restoreViolation(
+                                run.history(),
+                                run.snapshot().orElseThrow().leastRevision(),
+                                history.base()))
+                .ifPresent(violations::add);
+        if (!violations.isEmpty()) {
+            history.write(directory.resolve("history.log"), recording.timeline().startNanos());
+        }
+        var report =
+                new RoundReport(
+                        seed,
+                        describe(cluster.settings()) + (origin.isPresent() ? ", restored" : ""),
+                        recording.timeline(),
+                        result.faults(),
+                        result.longestRecovery(),
+                        violations,
+                        violations.isEmpty() ? Lie.plantAll(history, random) : List.of());
+        return new ClusterRun(report, history, faults.snapshot());
+    }
+
+    private RangeResponse readAll(FaultyCluster cluster) throws IOException {
+        CallOutcome<RangeResponse> outcome =
+                new MemberCalls(cluster.members().getFirst())
+                        .call(KVGrpc.getRangeMethod(), KeyLayout.everything().build(), bound);
+        return outcome.value()
+                .orElseThrow(() -> new IOException("the first read has failed: " + outcome));
+    }
+
+    private static String describe(FaultyClusterSettings settings) {
+        return settings.size() == 1 ? "1 member" : settings.size() + " members";
+    }
+
+    /// Tells the schedule of faults what the clients of a store were served.
+    record StoreAvailability(FaultyCluster cluster, StoreFaults faults, Recording recording)
+            implements SystemUnderFaults {
+        @Override
+        public boolean isDue() {
+            return faults.allowService();
+        }
+
+        /// Ends the alarm of a disk that is no longer full, because it stays until an operator does.
+        @Override
+        public boolean servedSince(long nanos) {
+            if (recording.takeSpaceExceeded()) {
+                cluster.members().stream()
+                        .filter(member -> !member.isClaimed())
+                        .forEach(member -> new MemberCalls(member).disarmSpaceAlarms());
+            }
+            return recording.servedSince(nanos);
+        }
+
+        @Override
+        public Optional<String> unexpectedExit() throws IOException {
+            return cluster.supervise();
+        }
+    }
+}

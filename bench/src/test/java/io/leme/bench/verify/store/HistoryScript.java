@@ -1,0 +1,131 @@
+package io.leme.bench.verify.store;
+
+import io.leme.bench.verify.cluster.CallOutcome;
+import io.leme.wire.rpc.CompactionResponse;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/// Writes a history by hand. Each step takes place after the one before it has ended, and the store
+/// begins empty at revision 1.
+final class HistoryScript {
+    private final List<Commit> commits = new ArrayList<>();
+    private final List<Call<TxnRequest, TxnResponse>> calls = new ArrayList<>();
+    private final List<Call<Long, CompactionResponse>> compactions = new ArrayList<>();
+    private final List<WatchRecord> watches = new ArrayList<>();
+    private final List<LeaseLife> leases = new ArrayList<>();
+    private long now;
+
+    static TxnRequest put(String key, String value, long lease) {
+        var put =
+                PutRequest.newBuilder()
+                        .setKey(KeyLayout.bytes(key))
+                        .setValue(KeyLayout.bytes(value));
+        return Transactions.of(RequestOp.newBuilder().setRequestPut(put.setLease(lease)));
+    }
+
+    static TxnRequest delete(KeySpan span) {
+        var deletion = DeleteRangeRequest.newBuilder().setKey(span.key()).setRangeEnd(span.end());
+        return Transactions.of(RequestOp.newBuilder().setRequestDeleteRange(deletion));
+    }
+
+    static TxnRequest range(RangeRequest.Builder range) {
+        return Transactions.of(RequestOp.newBuilder().setRequestRange(range));
+    }
+
+    /// The store executes a request, without a client that knows of it.
+    TxnResponse apply(TxnRequest request) {
+        TxnModel.Effect effect = effect(request, revision());
+        if (!effect.events().isEmpty()) {
+            commits.add(new Commit(revision() + 1, effect.events(), ++now));
+        }
+        return effect.response().toBuilder().setHeader(header(revision())).build();
+    }
+
+    void call(TxnRequest request) {
+        long invoked = ++now;
+        var answer = new CallOutcome.Answered<>(apply(request));
+        calls.add(new Call<>("m1", invoked, ++now, request, answer));
+    }
+
+    /// A read that is answered from an earlier revision.
+    void readAt(long revision, TxnRequest request) {
+        TxnResponse old = effect(request, revision).response();
+        answer(request, old.toBuilder().setHeader(header(revision)).build());
+    }
+
+    void answer(TxnRequest request, TxnResponse response) {
+        calls.add(new Call<>("m1", ++now, ++now, request, new CallOutcome.Answered<>(response)));
+    }
+
+    void fail(TxnRequest request, String error) {
+        calls.add(new Call<>("m1", ++now, ++now, request, new CallOutcome.Failed<>(error)));
+    }
+
+    void compact(long revision) {
+        compactions.add(
+                new Call<>("m1", ++now, ++now, revision, new CallOutcome.Failed<>("timed out")));
+    }
+
+    /// A watch of all keys from revision 2.
+    void watch(WatchResponse... responses) {
+        var request =
+                WatchCreateRequest.newBuilder()
+                        .setKey(KeySpan.ALL.key())
+                        .setRangeEnd(KeySpan.ALL.end());
+        List<WatchRecord.Delivery> deliveries =
+                Stream.concat(
+                                Stream.of(WatchResponse.newBuilder().setCreated(true).build()),
+                                Stream.of(responses))
+                        .map(response -> new WatchRecord.Delivery(++now, response))
+                        .toList();
+        watches.add(new WatchRecord("m1", request.setStartRevision(2).build(), deliveries));
+    }
+
+    WatchResponse events(long revision) {
+        return WatchResponse.newBuilder().addAllEvents(history().commit(revision).events()).build();
+    }
+
+    static WatchResponse progress(long revision) {
+        return WatchResponse.newBuilder().setHeader(header(revision)).build();
+    }
+
+    /// @param steps for which the lease is promised from now
+    void lease(long id, long steps) {
+        leases.add(
+                new LeaseLife(
+                        id,
+                        now + steps,
+                        OptionalLong.empty(),
+                        OptionalLong.empty(),
+                        OptionalLong.empty()));
+    }
+
+    History history() {
+        RangeResponse empty = RangeResponse.newBuilder().setHeader(header(1)).build();
+        return new History(empty, commits, calls, compactions, watches, leases);
+    }
+
+    private TxnModel.Effect effect(TxnRequest request, long revision) {
+        return TxnModel.run(request, new RecordedKeySpace(history()), revision);
+    }
+
+    private long revision() {
+        return 1L + commits.size();
+    }
+
+    static ResponseHeader header(long revision) {
+        return ResponseHeader.newBuilder().setRevision(revision).build();
+    }
+}

@@ -1,0 +1,91 @@
+package io.leme.bench.verify.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.verify.CampaignReport;
+import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.cluster.StoreUnderTest;
+import io.leme.bench.verify.fault.FaultKind;
+import io.leme.fixtures.Programs;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Short campaigns on real members, in which each kind of fault happens once.
+@Tag("process")
+@Tag("cluster")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+class StoreRoundTest {
+    /// For a machine that other tests keep busy.
+    private static final Duration BOUND = Duration.ofMinutes(2);
+
+    private static final int RATE = 300;
+    private static final Set<FaultKind> NEED_PROGRAMS =
+            EnumSet.range(FaultKind.CLOCK_JUMP, FaultKind.POWER_CUT);
+
+    private final StoreUnderTest leme = StoreUnderTest.leme(ShortLivedJvm.options(), List.of());
+
+    @TempDir Path directory;
+
+    @Test
+    void threeMembersKeepTheirPromisesUnderFaultsOfProcessesNetworkAndFiles() throws Exception {
+        Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+        kinds.removeAll(NEED_PROGRAMS);
+        // Each of these ends with the replacement of a member, as the flipped bit in the log does.
+        kinds.removeAll(
+                List.of(
+                        FaultKind.RELEASE_CHANGE,
+                        FaultKind.MEMBER_CHANGE,
+                        FaultKind.BIT_FLIP_IN_STATE,
+                        FaultKind.SNAPSHOT));
+
+        CampaignReport report = run(3, kinds);
+
+        assertThat(report.rounds().getFirst().lies()).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(directory.resolve("output/verify.html"))
+                .content()
+                .contains("Passed: ", "kill-all", "<svg");
+    }
+
+    @Test
+    void aSingleMemberKeepsThemOnAFailingDiskAndAfterARestore() throws Exception {
+        Programs.require("strace", "mkfs.ext4");
+        Set<FaultKind> kinds = EnumSet.copyOf(NEED_PROGRAMS);
+        kinds.add(FaultKind.SNAPSHOT);
+        for (FaultKind kind : kinds) {
+            Optional<String> missing = kind.missingPrerequisite(leme, directory);
+            Assumptions.assumeTrue(
+                    missing.isEmpty(), () -> kind + " needs " + missing.orElseThrow());
+        }
+
+        var _ = run(1, kinds);
+    }
+
+    private CampaignReport run(int members, Set<FaultKind> kinds)
+            throws IOException, InterruptedException {
+        Duration least = Duration.ofSeconds(8);
+        var plan =
+                new FaultCampaign.CampaignPlan(
+                        1, least, least, directory, directory.resolve("output"));
+        var round = new StoreRound(leme, List.of(members), kinds, RATE, BOUND, true);
+        var progress = new ArrayList<String>();
+
+        CampaignReport report = new FaultCampaign(round, plan, progress::add).run("a test");
+
+        assertThat(report.passed()).as(() -> String.join("\n", progress)).isTrue();
+        assertThat(report.faultCounts()).hasSameSizeAs(kinds);
+        return report;
+    }
+}
