@@ -1,11 +1,10 @@
 package io.leme.bench;
 
-import io.leme.bench.gateway.OwnServer;
-import io.leme.bench.gateway.RunningServer;
-import io.leme.bench.gateway.ServerCommand;
-import io.leme.bench.gateway.ServerSource;
+import io.leme.bench.cluster.ExternalApiServer;
+import io.leme.bench.cluster.LocalApiServer;
+import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.cluster.ServerSource;
 import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.KubeconfigFile;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -35,27 +33,32 @@ record ApiServerOptions(CommandLine line) implements BenchCommand {
         List<ServerSource> servers = new ArrayList<>();
         Set<String> names = new HashSet<>();
         if (line.isGiven("--server") || kubeconfigs.isEmpty()) {
-            String layout = line.optional("--server").orElse("gateway");
-            servers.add(
-                    new OwnServer(
-                            OwnServer.Layout.of(layout),
-                            javaOptions(),
-                            List.of(),
-                            tempDirectory()));
-            names.add(OwnServer.NAME);
+            servers.add(leme(line.optional("--server").orElse("gateway")));
+            names.add(LocalApiServer.NAME);
         }
         for (int i = 0; i < kubeconfigs.size(); i++) {
-            ApiEndpoint endpoint = KubeconfigFile.read(Path.of(kubeconfigs.get(i)));
+            ApiEndpoint endpoint = ApiEndpoint.read(Path.of(kubeconfigs.get(i)));
             if (!names.add(endpoint.name())) {
                 endpoint = endpoint.named(endpoint.name() + " " + (servers.size() + 1));
             }
             List<Long> ids = idLists.isEmpty() ? List.of() : ids(idLists.get(i));
             servers.add(
                     commands.isEmpty()
-                            ? new RunningServer(endpoint, ids)
-                            : new ServerCommand(commands.get(i), endpoint, tempDirectory()));
+                            ? new ServerSource.Running(ExternalApiServer.running(endpoint, ids))
+                            : new ServerSource.Shell(commands.get(i), endpoint, tempDirectory()));
         }
         return servers;
+    }
+
+    private ServerSource leme(String command) {
+        return switch (command) {
+            case "up" -> new ServerSource.Up(tempDirectory(), javaOptions());
+            case "gateway" ->
+                    new ServerSource.Gateway(
+                            tempDirectory(), javaOptions(), ServerProgram.leme(List.of()));
+            default ->
+                    throw new IllegalArgumentException("--server is gateway or up, not " + command);
+        };
     }
 
     private void requireOneForEachServer(String flag, List<String> values) {
@@ -75,19 +78,18 @@ record ApiServerOptions(CommandLine line) implements BenchCommand {
         return Arrays.stream(list.split(",")).map(Long::valueOf).toList();
     }
 
-    /// What the results say about the servers.
+    /// Describes the servers for the heading of the results.
     String describe(List<ServerSource> servers) {
         return servers.stream().map(this::describe).collect(Collectors.joining(" and "));
     }
 
     private String describe(ServerSource server) {
+        String options = line.optional("--java-opts").map(" with "::concat).orElse("");
         return switch (server) {
-            case RunningServer running -> running.endpoint().url().toString();
-            case ServerCommand command -> command.endpoint().url().toString();
-            case OwnServer own ->
-                    "leme "
-                            + own.layout().name().toLowerCase(Locale.ROOT)
-                            + line.optional("--java-opts").map(" with "::concat).orElse("");
+            case ServerSource.Running running -> running.server().endpoint().url().toString();
+            case ServerSource.Shell shell -> shell.endpoint().url().toString();
+            case ServerSource.Up _ -> "leme up" + options;
+            case ServerSource.Gateway _ -> "leme gateway" + options;
         };
     }
 }

@@ -1,11 +1,12 @@
 package io.leme.bench;
 
-import io.leme.bench.gateway.RunningServer;
-import io.leme.bench.http.KubeconfigFile;
+import io.leme.bench.cluster.ApiServer;
+import io.leme.bench.cluster.ExternalApiServer;
+import io.leme.bench.cluster.LocalApiServer;
+import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.scale.ScalePlan;
 import io.leme.bench.scale.ScaleReport;
 import io.leme.bench.scale.ScaleRun;
-import io.leme.bench.scale.ScaleServer;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ record ClusterCommand(CommandLine line) implements BenchCommand {
     int run() throws IOException, InterruptedException {
         ScalePlan plan = plan();
         Files.createDirectories(outputDirectory());
-        try (ScaleServer server = server()) {
+        try (ApiServer server = server()) {
             String conditions = conditions(plan, server);
             long start = System.nanoTime();
             var run = new ScaleRun(plan, server, text -> showProgress(start, text));
@@ -53,20 +54,19 @@ record ClusterCommand(CommandLine line) implements BenchCommand {
                 line.isOn("--keep-going"));
     }
 
-    private ScaleServer server() throws IOException, InterruptedException {
+    private ApiServer server() throws IOException, InterruptedException {
         List<Long> ids = line.list("--server-pid", Long::valueOf);
         if (line.isGiven("--kubeconfig")) {
-            return new ScaleServer.Foreign(
-                    new RunningServer(
-                            KubeconfigFile.read(Path.of(line.text("--kubeconfig"))), ids));
+            return ExternalApiServer.running(
+                    ApiEndpoint.read(Path.of(line.text("--kubeconfig"))), ids);
         }
         if (!ids.isEmpty()) {
             throw new IllegalArgumentException("--server-pid needs --kubeconfig");
         }
-        return ScaleServer.Own.start(tempDirectory(), javaOptions());
+        return LocalApiServer.up(tempDirectory(), javaOptions());
     }
 
-    private String conditions(ScalePlan plan, ScaleServer server) throws IOException {
+    private String conditions(ScalePlan plan, ApiServer server) throws IOException {
         String target =
                 line.isGiven("--kubeconfig")
                         ? server.endpoint().url().toString()

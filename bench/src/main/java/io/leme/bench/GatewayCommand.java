@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.cluster.ServerSource;
 import io.leme.bench.gateway.ColdRun;
 import io.leme.bench.gateway.FirstCreatesRun;
 import io.leme.bench.gateway.GatewayPlan;
@@ -8,13 +9,12 @@ import io.leme.bench.gateway.GatewayScenario;
 import io.leme.bench.gateway.GatewayScenario.Group;
 import io.leme.bench.gateway.GatewayTraining;
 import io.leme.bench.gateway.LargeObjectRun;
-import io.leme.bench.gateway.ServerSource;
 import io.leme.bench.gateway.WriteSizes;
+import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.KubeconfigFile;
 import io.leme.bench.report.JsonLines;
+import io.leme.bench.report.ResultCollector;
 import io.leme.bench.report.Results;
-import io.leme.bench.report.StepTable;
 import io.leme.bench.report.TextTable;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// Runs `leme bench gateway`: the load of a Kubernetes cluster on one or more API servers.
@@ -47,23 +46,23 @@ record GatewayCommand(CommandLine line) implements BenchCommand {
                                 plan.client().connections(),
                                 line.text("--http"),
                                 plan.client().streams());
-        Consumer<String> progress = System.err::println;
+
         var files = new ResultFiles();
         if (!plan.scenarios(Group.COLD).isEmpty()) {
             for (ServerSource server : plan.servers()) {
-                files.add(new ColdRun(plan, progress).run(server, machine), StepTable::of);
+                files.add(new ColdRun(plan, collector()).run(server, machine), TextTable::ofSteps);
             }
         }
         if (!plan.scenarios(Group.FIRST_CREATES).isEmpty()) {
-            var run = new FirstCreatesRun(plan, sizes, idle, progress);
+            var run = new FirstCreatesRun(plan, sizes, idle, collector());
             files.add(run.run(machine + firstSizes(sizes)), TextTable::of);
         }
         if (!plan.scenarios(Group.SMALL_OBJECTS).isEmpty()) {
-            var run = new GatewayRun(plan, progress);
+            var run = new GatewayRun(plan, collector());
             files.add(run.run(machine + smallSizes(plan.sizes())), TextTable::of);
         }
         if (!plan.scenarios(Group.LARGE_OBJECTS).isEmpty()) {
-            var run = new LargeObjectRun(plan, sizes, progress);
+            var run = new LargeObjectRun(plan, sizes, collector());
             files.add(run.run(machine + largeSizes(sizes)), TextTable::of);
         }
         return files.complete ? 0 : 1;
@@ -74,8 +73,12 @@ record GatewayCommand(CommandLine line) implements BenchCommand {
         Path kubeconfig =
                 line.path("--kubeconfig")
                         .orElseThrow(() -> new UsageException("--kubeconfig is required"));
-        GatewayTraining.run(KubeconfigFile.read(kubeconfig), 1);
+        GatewayTraining.run(ApiEndpoint.read(kubeconfig), 1);
         return 0;
+    }
+
+    private static ResultCollector collector() {
+        return new ResultCollector(System.err::println);
     }
 
     private GatewayPlan plan(List<ServerSource> servers) {

@@ -6,6 +6,7 @@ import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
+import io.leme.bench.load.Meter;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Target;
 import io.leme.bench.load.WatchLoad;
@@ -31,8 +32,11 @@ record LoadCommands(CommandLine line) implements BenchCommand {
 
     int watch() throws InterruptedException {
         try (Connections connections = connect()) {
-            var load = new WatchLoad(connections, keyGenerator(), line.number("--watchers"));
-            return print("events", load.run(pace(), phases(), () -> {}, () -> {}));
+            int watchers = line.number("--watchers");
+            return print(
+                    "events",
+                    WatchLoad.measure(
+                            connections, keyGenerator(), watchers, pace(), phases(), Meter.NONE));
         }
     }
 

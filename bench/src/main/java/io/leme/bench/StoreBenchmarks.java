@@ -11,7 +11,6 @@ import io.leme.bench.report.TextTable;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +23,7 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
     private static final int MAX_VALUE_BYTES = 1_500_000;
 
     /// Reports counts, because they are reproducible on a noisy machine, where times are not.
-    int cost() throws IOException, InterruptedException, GeneralSecurityException {
+    int cost() throws IOException, InterruptedException {
         int puts = line.number("--puts");
         List<Integer> sizes = line.list("--value-sizes", Integer::valueOf);
         if (puts < 1 || sizes.stream().anyMatch(bytes -> bytes < 1 || bytes > MAX_VALUE_BYTES)) {
@@ -34,15 +33,13 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
         if (ProcFiles.read("vmstat").isEmpty()) {
             throw new IOException("this benchmark requires the /proc file system of Linux");
         }
-        Path root = DataDirectory.create(tempDirectory()).toAbsolutePath();
-        try {
+        try (var data = DataDirectory.create(tempDirectory())) {
+            Path root = data.path();
             var columns = CostRun.measure(sizes, puts, javaOptions(), root, System.err::println);
             System.out.println(machine());
             System.out.print(
                     TextTable.ofColumns(columns.stream().map(StoreBenchmarks::cells).toList()));
             return 0;
-        } finally {
-            DataDirectory.delete(root);
         }
     }
 
@@ -55,8 +52,8 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
     int archive() throws IOException, InterruptedException {
         var pace = new Pace.OpenLoop(line.number("--rate"), MAX_IN_FLIGHT);
         var run = new ArchiveLagRun(MEMBERS, pace, line.number("--value-bytes"), phases());
-        Path root = DataDirectory.create(tempDirectory()).toAbsolutePath();
-        try {
+        try (var data = DataDirectory.create(tempDirectory())) {
+            Path root = data.path();
             String url = line.optional("--archive-url").orElse(root + "/archive");
             var result = run.measure(ServerProgram.leme(List.of()), url, root, System.err::println);
             System.out.printf(
@@ -72,8 +69,6 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
                     result.lagMillis(99),
                     result.lagMillis(100));
             return result.puts().failures() == 0 ? 0 : 1;
-        } finally {
-            DataDirectory.delete(root);
         }
     }
 }

@@ -9,7 +9,7 @@ import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.WatchedUpdates;
+import io.leme.bench.load.WatchLoad;
 import java.time.Duration;
 import java.util.List;
 
@@ -64,8 +64,8 @@ record StoreTraining(LoadCommands options) {
     private void update(Connections connections, Updates updates) throws InterruptedException {
         KeyGenerator keys = keys(updates);
         int watchers = options.target().endpoints().size();
-        try (var _ = WatchedUpdates.watch(connections, keys, watchers, STEP)) {
-            Load load = WatchedUpdates.updates(connections, keys);
+        try (var _ = WatchLoad.withPreviousValues(connections, keys, watchers, STEP)) {
+            Load load = WatchLoad.updates(connections, keys);
             run(load, updates.pace, updates.count);
         }
     }

@@ -5,6 +5,7 @@ import io.leme.bench.history.HistoryDirectory;
 import io.leme.bench.history.HistoryPlan;
 import io.leme.bench.history.HistoryRun;
 import io.leme.bench.history.WrittenHistory;
+import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.overload.OverloadPlan;
 import io.leme.bench.overload.OverloadRun;
@@ -89,15 +90,12 @@ record UpBenchmarks(CommandLine line) implements BenchCommand {
                         line.longNumber("--changes"),
                         line.number("--turnover"));
         var run = new HistoryRun(line.number("--warm-up"), line.number("--rounds"));
-        Path temporary = DataDirectory.create(tempDirectory());
-        try {
-            Path root = line.path("--keep").orElse(temporary).toAbsolutePath();
+        try (var temporary = DataDirectory.create(tempDirectory())) {
+            Path root = line.path("--keep").orElse(temporary.path()).toAbsolutePath();
             var data = new HistoryDirectory(root, javaOptions());
             WrittenHistory history = data.prepare(plan, System.err::println);
             print(history, run.measure(data, history));
             return 0;
-        } finally {
-            DataDirectory.delete(temporary);
         }
     }
 
@@ -151,7 +149,10 @@ record UpBenchmarks(CommandLine line) implements BenchCommand {
                     "--resets must be at least 0, and 0 with --kubeconfig");
         }
         if (line.isGiven("--kubeconfig")) {
-            var millis = run.deployAll(Path.of(line.text("--kubeconfig")), System.err::println);
+            var millis =
+                    run.deployAll(
+                            ApiEndpoint.read(Path.of(line.text("--kubeconfig"))),
+                            System.err::println);
             print(List.of(HEADING, row("Deployments, ms", millis, each -> each)));
             return 0;
         }

@@ -1,9 +1,8 @@
-/// `leme bench`: load on any etcd v3 endpoint, and comparisons of Leme with etcd on this machine.
+/// The commands of `leme bench`. Their flags are declared in `io.leme.common.cli.BenchCommands`.
 ///
-/// The root package contains the commands. `load` sends requests and measures them, `cluster`
-/// starts and observes server processes, `ceiling` is a server that does nothing, `compare` runs
-/// scenarios on several servers in turn, `gateway` measures the Kubernetes API, `report` formats
-/// results, and `micro` contains the JMH benchmarks.
+/// The benchmarks share five packages: `cluster` starts and observes servers, `load` paces and
+/// measures requests, `http` is the client for API servers, `body` creates request bodies, and
+/// `report` formats results. Each of the other packages is one benchmark.
 @NullMarked
 package io.leme.bench;
 

@@ -3,10 +3,7 @@ package io.leme.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.bench.gateway.OwnServer;
-import io.leme.bench.gateway.RunningServer;
-import io.leme.bench.gateway.ServerCommand;
-import io.leme.bench.gateway.ServerSource;
+import io.leme.bench.cluster.ServerSource;
 import io.leme.common.cli.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
@@ -24,20 +21,21 @@ class ApiServerOptionsTest {
 
     @Test
     void aServerOfTheRunIsStartedUnlessOnlyOthersAreNamed() throws IOException {
-        assertThat(servers("--java-opts=-Xmx1g")).hasExactlyElementsOfTypes(OwnServer.class);
-        assertThat(servers("--against K")).hasExactlyElementsOfTypes(RunningServer.class);
+        assertThat(servers("--java-opts=-Xmx1g"))
+                .hasExactlyElementsOfTypes(ServerSource.Gateway.class);
+        assertThat(servers("--against K")).hasExactlyElementsOfTypes(ServerSource.Running.class);
         assertThat(servers("--kubeconfig K --start-with run --server up"))
-                .hasExactlyElementsOfTypes(OwnServer.class, ServerCommand.class);
+                .hasExactlyElementsOfTypes(ServerSource.Up.class, ServerSource.Shell.class);
     }
 
     @Test
     void processesBelongToTheirServers() throws IOException {
         assertThat(servers("--kubeconfig K --server-pid P --server-pid P,P"))
-                .map(each -> ((RunningServer) each).processIds().size())
+                .map(each -> ((ServerSource.Running) each).server().processIds().size())
                 .containsExactly(3);
         assertThat(servers("--kubeconfig K --server-pid P --kubeconfig K --server-pid P,P"))
-                .map(RunningServer.class::cast)
-                .map(each -> each.name() + ": " + each.processIds().size())
+                .map(each -> ((ServerSource.Running) each).server())
+                .map(each -> each.endpoint().name() + ": " + each.processIds().size())
                 .containsExactly("other: 1", "other 2: 2");
     }
 

@@ -2,6 +2,7 @@ package io.leme.bench.archive;
 
 import io.leme.bench.cluster.ClusterLeader;
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.load.BackgroundLoad;
 import io.leme.bench.load.Connections;
@@ -45,11 +46,11 @@ public record ArchiveLagRun(int members, Pace.OpenLoop pace, int valueBytes, Pha
             var catalog = new Catalog(bucket);
             // A timeline of this run would make restores from a real archive ambiguous.
             if (!catalog.timelines().isEmpty()) {
-                throw new IOException(url + " has an archive already; name an empty place");
+                throw new IOException(url + " has an archive already; use an empty location");
             }
             ServerProgram archiving = store.with("--archive-url=" + url);
-            try (var cluster = LocalCluster.start(archiving, members, directory);
-                    var leader = ClusterLeader.of(cluster);
+            try (var cluster = LocalCluster.start(archiving, members, directory, Network.PLAIN);
+                    var leader = ClusterLeader.of(cluster.target());
                     var connections = Connections.open(cluster.target(), members)) {
                 Timeline timeline = awaitTimeline(catalog);
                 Load puts = Loads.put(connections, keys);

@@ -42,7 +42,7 @@ public final class BodyTemplate {
             byte[] value = values[i].getBytes(StandardCharsets.US_ASCII);
             if (value.length != placeholders.get(i).length()) {
                 throw new IllegalArgumentException(
-                        values[i] + " has not the length of " + placeholders.get(i));
+                        values[i] + " does not have the length of " + placeholders.get(i));
             }
             for (int offset : offsets[i]) {
                 System.arraycopy(value, 0, body, offset, value.length);

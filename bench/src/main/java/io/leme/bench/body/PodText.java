@@ -180,7 +180,7 @@ final class PodText {
                         containerId(number));
     }
 
-    private static String join(int count, IntFunction<String> element) {
+    static String join(int count, IntFunction<String> element) {
         return IntStream.range(0, count).mapToObj(element).collect(Collectors.joining(","));
     }
 }

@@ -2,6 +2,15 @@ package io.leme.bench.ceiling;
 
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.PutResponse;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -14,18 +23,9 @@ import java.util.concurrent.TimeUnit;
 
 /// Serves [EmptyKv] on a loopback port, with the gRPC and Netty settings of the store's client
 /// port.
-public final class CeilingServer implements AutoCloseable {
+public record CeilingServer(Server server, EventLoopGroup accepting, EventLoopGroup loops)
+        implements AutoCloseable {
     private static final int MAX_REQUEST_BYTES = 2 << 20;
-
-    private final Server server;
-    private final EventLoopGroup accepting;
-    private final EventLoopGroup loops;
-
-    private CeilingServer(Server server, EventLoopGroup accepting, EventLoopGroup loops) {
-        this.server = server;
-        this.accepting = accepting;
-        this.loops = loops;
-    }
 
     /// Starts the server. Port 0 uses any free port.
     public static CeilingServer start(int port) throws IOException {
@@ -63,5 +63,37 @@ public final class CeilingServer implements AutoCloseable {
     private static EventLoopGroup group(String name, int threads) {
         return new MultiThreadIoEventLoopGroup(
                 threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+    }
+
+    /// KV service without data: every put succeeds, every range is empty, every transaction takes
+    /// its first branch. Response headers contain ids and revisions of realistic size.
+    static final class EmptyKv extends KVGrpc.KVImplBase {
+        private static final ResponseHeader HEADER =
+                ResponseHeader.newBuilder()
+                        .setClusterId(0x123456789abcdef0L)
+                        .setMemberId(0x0fedcba987654321L)
+                        .setRevision(1_000_000)
+                        .setRaftTerm(2)
+                        .build();
+
+        @Override
+        public void put(PutRequest request, StreamObserver<PutResponse> answers) {
+            answer(answers, PutResponse.newBuilder().setHeader(HEADER).build());
+        }
+
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> answers) {
+            answer(answers, RangeResponse.newBuilder().setHeader(HEADER).build());
+        }
+
+        @Override
+        public void txn(TxnRequest request, StreamObserver<TxnResponse> answers) {
+            answer(answers, TxnResponse.newBuilder().setHeader(HEADER).setSucceeded(true).build());
+        }
+
+        private static <A> void answer(StreamObserver<A> answers, A answer) {
+            answers.onNext(answer);
+            answers.onCompleted();
+        }
     }
 }

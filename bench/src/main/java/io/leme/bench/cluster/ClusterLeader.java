@@ -2,6 +2,7 @@ package io.leme.bench.cluster;
 
 import io.grpc.StatusRuntimeException;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.Polling;
 import io.leme.bench.load.Target;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.MoveLeaderRequest;
@@ -10,29 +11,18 @@ import io.leme.wire.rpc.StatusResponse;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Finds the leader of a cluster from the status of its members, and moves the leadership to
 /// another member.
 ///
 /// Not thread-safe.
-public final class ClusterLeader implements AutoCloseable {
+public record ClusterLeader(Connections members) implements AutoCloseable {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(60);
-    private static final int CHECK_MILLIS = 5;
     private static final int STATUS_SECONDS = 5;
 
     /// The timeout of etcdctl.
     private static final int MOVE_SECONDS = 5;
-
-    private final Connections members;
-
-    private ClusterLeader(Connections members) {
-        this.members = members;
-    }
-
-    /// Opens a separate connection to each member.
-    public static ClusterLeader of(LocalCluster cluster) {
-        return of(cluster.target());
-    }
 
     /// Opens a separate connection to each endpoint.
     public static ClusterLeader of(Target members) {
@@ -41,28 +31,22 @@ public final class ClusterLeader implements AutoCloseable {
 
     /// Waits until a member leads, and returns its number.
     public int awaitLeader() throws InterruptedException {
-        long deadline = System.nanoTime() + ELECTION_TIMEOUT.toNanos();
-        for (; ; ) {
-            Optional<Integer> leader = leader();
-            if (leader.isPresent()) {
-                return leader.get();
-            }
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException(
-                        "no member led for " + ELECTION_TIMEOUT.toSeconds() + " s");
-            }
-            Thread.sleep(CHECK_MILLIS);
+        var found = new AtomicInteger();
+        if (!Polling.until(
+                ELECTION_TIMEOUT, Polling.FAST, () -> found.updateAndGet(_ -> leader()) >= 0)) {
+            throw new IllegalStateException("no leader for " + ELECTION_TIMEOUT.toSeconds() + " s");
         }
+        return found.get();
     }
 
-    /// The leader; if several members report that they lead, the one with the latest term.
-    private Optional<Integer> leader() {
-        Optional<Integer> leader = Optional.empty();
+    /// The leader, or -1. If several members report that they lead, the one with the latest term.
+    private int leader() {
+        int leader = -1;
         long term = -1;
         for (int number = 0; number < members.size(); number++) {
             Optional<StatusResponse> status = status(number);
             if (status.isPresent() && leads(status.get()) && status.get().getRaftTerm() > term) {
-                leader = Optional.of(number);
+                leader = number;
                 term = status.get().getRaftTerm();
             }
         }

@@ -1,61 +1,31 @@
 package io.leme.bench.cluster;
 
+import io.leme.store.storage.files.DurableFiles;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/// Creates, measures and deletes the directory that contains the data of all servers of a run.
-public final class DataDirectory {
-    private DataDirectory() {}
+/// A temporary directory for the data of servers. Closing it deletes it.
+public record DataDirectory(Path path) implements AutoCloseable {
 
     /// Creates an empty directory below `parent`, and `parent` if it does not exist.
-    public static Path create(Path parent) throws IOException {
+    public static DataDirectory create(Path parent) throws IOException {
         Files.createDirectories(parent);
-        return Files.createTempDirectory(parent, "leme-bench-");
+        return new DataDirectory(Files.createTempDirectory(parent, "leme-bench-").toAbsolutePath());
     }
 
     /// The size of all files in the directory. Files that are deleted meanwhile may be counted.
-    public static long bytes(Path directory) throws IOException {
-        var files = new FileSizeSum();
-        Files.walkFileTree(directory, files);
-        return files.bytes;
+    public static long bytes(Path directory) {
+        File[] entries = directory.toFile().listFiles();
+        return entries == null
+                ? directory.toFile().length()
+                : Stream.of(entries).mapToLong(each -> bytes(each.toPath())).sum();
     }
 
-    private static final class FileSizeSum extends SimpleFileVisitor<Path> {
-        private long bytes;
-
-        @Override
-        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            bytes += attributes.size();
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult visitFileFailed(Path file, IOException deleted) {
-            return FileVisitResult.CONTINUE;
-        }
-
-        @Override
-        public FileVisitResult postVisitDirectory(Path visited, @Nullable IOException deleted) {
-            return FileVisitResult.CONTINUE;
-        }
-    }
-
-    /// Deletes the directory with its content.
-    public static void delete(Path directory) throws IOException {
-        List<Path> all;
-        try (Stream<Path> walk = Files.walk(directory)) {
-            all = walk.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : all) {
-            Files.deleteIfExists(path);
-        }
+    @Override
+    public void close() {
+        DurableFiles.deleteTree(path);
     }
 }

@@ -1,6 +1,8 @@
 package io.leme.bench.cluster;
 
+import io.grpc.StatusRuntimeException;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.Polling;
 import io.leme.bench.load.Target;
 import java.io.IOException;
 import java.net.URI;
@@ -10,88 +12,61 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Cluster of one to five processes of one server program, on loopback, with all data below one
 /// directory.
 ///
 /// Any thread may read its state. Only one at a time may start, restart and close members.
-public final class LocalCluster implements AutoCloseable {
-    /// Long enough for a busy machine. A process that has exited is detected at once.
-    private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
-
-    private static final int READY_CHECK_MILLIS = 5;
+public final class LocalCluster implements ProcessGroup, AutoCloseable {
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
 
     private final ServerProgram program;
-    private final List<MemberAddress> addresses;
-    private final List<LinkProxy> proxies;
-    private final Link link;
     private final Path directory;
     private final Optional<ClusterCertificates> certificates;
-    private volatile List<ServerProcess> members = List.of();
+    private final List<MemberAddress> addresses = new ArrayList<>();
+    private final List<LinkProxy> proxies = new ArrayList<>();
+    private final Link link = new Link();
+    private final List<ServerProcess> members = new CopyOnWriteArrayList<>();
     private Duration readyAfter = Duration.ZERO;
     private double cpuSecondsUntilReady;
 
-    private LocalCluster(
-            ServerProgram program,
-            List<MemberAddress> addresses,
-            List<LinkProxy> proxies,
-            Link link,
-            Path directory,
-            boolean tls) {
-        this.certificates =
-                tls
-                        ? Optional.of(ClusterCertificates.create(directory.resolve("pki")))
-                        : Optional.empty();
-        this.proxies = List.copyOf(proxies);
-        this.link = link;
+    /// How clients and members are connected.
+    public enum Network {
+        PLAIN,
+        TLS,
+        /// TLS, with a proxy in front of each peer port for [#setRoundTrip].
+        PROXIED
+    }
+
+    private LocalCluster(ServerProgram program, Path directory, Network network) {
         this.program = program;
-        this.addresses = addresses.stream().map(each -> tls ? each.withTls() : each).toList();
         this.directory = directory;
+        this.certificates =
+                network == Network.PLAIN
+                        ? Optional.empty()
+                        : Optional.of(ClusterCertificates.create(directory.resolve("pki")));
     }
 
-    /// Starts `size` members without TLS, and returns when each answers a linearizable read.
-    public static LocalCluster start(ServerProgram program, int size, Path directory)
+    /// Starts `size` members, and returns when each answers a linearizable read.
+    public static LocalCluster start(
+            ServerProgram program, int size, Path directory, Network network)
             throws IOException, InterruptedException {
-        return start(program, size, directory, false);
-    }
-
-    /// @param tls whether clients and peers use TLS
-    public static LocalCluster start(ServerProgram program, int size, Path directory, boolean tls)
-            throws IOException, InterruptedException {
-        LocalCluster cluster =
-                new LocalCluster(
-                        program, MemberAddress.free(size), List.of(), new Link(), directory, tls);
-        cluster.startAll();
-        return cluster;
-    }
-
-    /// Like [#start], with a proxy in front of each peer port, for [#setRoundTrip].
-    public static LocalCluster startBehindProxies(
-            ServerProgram program, int size, Path directory, boolean tls)
-            throws IOException, InterruptedException {
-        List<LinkProxy> proxies = new ArrayList<>();
-        Link link = new Link();
-        try {
-            // The proxies bind first, because they could else take a port that is meant for a
-            // member.
-            for (int i = 0; i < size; i++) {
-                proxies.add(new LinkProxy());
+        return Startup.run(closer -> {
+            var cluster = closer.add(new LocalCluster(program, directory, network));
+            for (MemberAddress free : MemberAddress.free(size)) {
+                MemberAddress address = network == Network.PROXIED ? cluster.addProxy(free) : free;
+                cluster.addresses.add(network == Network.PLAIN ? address : address.withTls());
             }
-            List<MemberAddress> addresses = new ArrayList<>();
-            for (MemberAddress address : MemberAddress.free(size)) {
-                LinkProxy proxy = proxies.get(addresses.size());
-                proxy.forwardTo(address.peerUrl().getPort(), link);
-                addresses.add(address.behind(proxy.port()));
-            }
-            LocalCluster cluster =
-                    new LocalCluster(program, addresses, proxies, link, directory, tls);
             cluster.startAll();
             return cluster;
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            proxies.forEach(LinkProxy::close);
-            throw e;
-        }
+        });
+    }
+
+    private MemberAddress addProxy(MemberAddress member) throws IOException {
+        proxies.add(new LinkProxy());
+        proxies.getLast().forwardTo(member.peerUrl().getPort(), link);
+        return member.behind(proxies.getLast().port());
     }
 
     /// Changes the round trip between any two members, also on open connections.
@@ -104,19 +79,14 @@ public final class LocalCluster implements AutoCloseable {
 
     private void startAll() throws IOException, InterruptedException {
         long start = System.nanoTime();
-        List<ServerProcess> started = new ArrayList<>();
-        try {
-            for (MemberAddress address : addresses) {
-                started.add(startMember(address));
-            }
-            members = List.copyOf(started);
-            awaitReady();
-            readyAfter = Duration.ofNanos(System.nanoTime() - start);
-            cpuSecondsUntilReady = cpuSeconds();
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            started.forEach(ServerProcess::close);
-            throw e;
+        for (MemberAddress address : addresses) {
+            members.add(startMember(address));
         }
+        for (int number = 0; number < size(); number++) {
+            awaitReady(number);
+        }
+        readyAfter = Duration.ofNanos(System.nanoTime() - start);
+        cpuSecondsUntilReady = cpuSeconds();
     }
 
     private ServerProcess startMember(MemberAddress self) throws IOException {
@@ -131,14 +101,13 @@ public final class LocalCluster implements AutoCloseable {
     /// Kills all members, starts them again with their data, and returns when each of them
     /// responds.
     public void crashAndRestart() throws IOException, InterruptedException {
-        for (ServerProcess member : members) {
-            member.kill();
-        }
+        members.forEach(ServerProcess::kill);
+        members.clear();
         startAll();
     }
 
     /// Kills one member with SIGKILL, as a crash would.
-    public void kill(int number) throws InterruptedException {
+    public void kill(int number) {
         members.get(number).kill();
     }
 
@@ -149,40 +118,25 @@ public final class LocalCluster implements AutoCloseable {
 
     /// Starts a killed or stopped member with its data, and returns when it responds.
     public void restart(int number) throws IOException, InterruptedException {
-        ServerProcess started = startMember(addresses.get(number));
-        List<ServerProcess> now = new ArrayList<>(members);
-        now.set(number, started);
-        members = List.copyOf(now);
-        awaitReady(number, System.nanoTime() + READY_TIMEOUT.toNanos());
+        members.set(number, startMember(addresses.get(number)));
+        awaitReady(number);
     }
 
-    private void awaitReady() throws InterruptedException {
-        long deadline = System.nanoTime() + READY_TIMEOUT.toNanos();
-        for (int number = 0; number < members.size(); number++) {
-            awaitReady(number, deadline);
-        }
-    }
-
-    private void awaitReady(int number, long deadline) throws InterruptedException {
+    private void awaitReady(int number) throws IOException, InterruptedException {
         ServerProcess member = members.get(number);
         URI url = addresses.get(number).clientUrl();
-        awaitUntil(deadline, member, () -> ReadinessProbe.acceptsConnections(url));
+        member.awaitReady(program.name(), Polling.FAST, () -> ServerPorts.acceptsConnections(url));
         // Connects only now, because gRPC retries a refused connection after a second.
-        Target target = new Target(List.of(url), target().tls());
-        try (Connections connections = Connections.open(target, 1)) {
-            ReadinessProbe readiness = new ReadinessProbe(connections.get(0));
-            awaitUntil(deadline, member, readiness::answersRead);
+        try (var connections = Connections.open(new Target(List.of(url), target().tls()), 1)) {
+            member.awaitReady(program.name(), Polling.FAST, () -> answersRead(connections));
         }
     }
 
-    private void awaitUntil(long deadline, ServerProcess member, BooleanSupplier ready)
-            throws InterruptedException {
-        while (!ready.getAsBoolean()) {
-            if (!member.isAlive() || System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException(
-                        program.name() + " did not get ready:\n" + member.logTail());
-            }
-            Thread.sleep(READY_CHECK_MILLIS);
+    private static boolean answersRead(Connections member) {
+        try {
+            return member.revision(READ_TIMEOUT) >= 0;
+        } catch (StatusRuntimeException _) {
+            return false;
         }
     }
 
@@ -213,7 +167,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /// Size of all members' files, in bytes.
-    public long diskBytes() throws IOException {
+    public long diskBytes() {
         return DataDirectory.bytes(directory);
     }
 
@@ -221,18 +175,9 @@ public final class LocalCluster implements AutoCloseable {
         return directory.resolve(addresses.get(number).name());
     }
 
+    @Override
     public List<Long> processIds() {
         return members.stream().map(ServerProcess::pid).toList();
-    }
-
-    /// CPU time of all members since they started.
-    public double cpuSeconds() {
-        return ProcessUsage.cpuSeconds(processIds());
-    }
-
-    /// Resident memory of the member that uses the most, in bytes.
-    public long largestResidentBytes() {
-        return members.stream().mapToLong(member -> member.usage().residentBytes()).max().orElse(0);
     }
 
     @Override

@@ -3,7 +3,10 @@ package io.leme.bench.cluster;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /// Loopback ports for servers that start later, or start again.
@@ -15,6 +18,7 @@ public final class ServerPorts {
     private static final int FIRST_PORT = 18_000;
     private static final int END_PORT = 30_000;
     private static final int BLOCK_SIZE = 500;
+    private static final int CONNECT_MILLIS = 500;
 
     private static @Nullable ServerSocket reservation;
     private static int offset;
@@ -55,5 +59,15 @@ public final class ServerPorts {
 
     private static IOException noFreePort(int from, int end) {
         return new BindException("no free port from %d to %d".formatted(from, end - 1));
+    }
+
+    /// Whether a connection to the port of a URL succeeds.
+    public static boolean acceptsConnections(URI url) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(url.getHost(), url.getPort()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.bench.cluster;
 
+import io.leme.bench.load.Polling;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -8,18 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// Process of a server program, with its resource usage and its log.
-public final class ServerProcess implements AutoCloseable {
+/// A child process and its log file.
+public record ServerProcess(Process process, Path log) implements AutoCloseable {
+    /// Long enough for a busy machine. An exit is detected at once.
+    private static final Duration READY_TIMEOUT = Duration.ofMinutes(5);
+
     private static final int STOP_SECONDS = 10;
     private static final int LOG_TAIL_LINES = 20;
-
-    private final Process process;
-    private final Path log;
-
-    private ServerProcess(Process process, Path log) {
-        this.process = process;
-        this.log = log;
-    }
 
     /// Starts a command, and appends its standard output and error output to `log`.
     public static ServerProcess start(List<String> command, Path log) throws IOException {
@@ -43,8 +39,14 @@ public final class ServerProcess implements AutoCloseable {
         return process.pid();
     }
 
-    ProcessUsage usage() {
-        return ProcessUsage.of(process.pid());
+    /// @param name of the server, for the error
+    /// @throws IOException with the end of the log, if the process exits first or takes minutes
+    public void awaitReady(String name, Duration interval, Polling.Condition<IOException> ready)
+            throws IOException, InterruptedException {
+        if (!Polling.until(READY_TIMEOUT, interval, () -> !isAlive() || ready.holds())
+                || !isAlive()) {
+            throw new IOException(name + " did not get ready:\n" + logTail());
+        }
     }
 
     public String logTail() {
@@ -82,8 +84,8 @@ public final class ServerProcess implements AutoCloseable {
     }
 
     /// Ends the process with SIGKILL, as a crash would, and waits until it has exited.
-    public void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+    public void kill() {
+        process.destroyForcibly().onExit().join();
     }
 
     @Override
@@ -91,10 +93,10 @@ public final class ServerProcess implements AutoCloseable {
         process.destroy();
         try {
             if (!process.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
-                process.destroyForcibly().waitFor();
+                kill();
             }
         } catch (InterruptedException e) {
-            process.destroyForcibly();
+            kill();
             Thread.currentThread().interrupt();
         }
     }

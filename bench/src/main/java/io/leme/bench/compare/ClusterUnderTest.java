@@ -2,8 +2,11 @@ package io.leme.bench.compare;
 
 import io.leme.bench.cluster.DataDirectory;
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.cluster.Startup;
 import io.leme.bench.load.Connections;
+import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -14,46 +17,36 @@ record ClusterUnderTest(
         LocalCluster cluster,
         Connections connections,
         Workload workload,
-        Path directory)
+        Closer closer)
         implements AutoCloseable {
     /// The minimum; rounded up so that every member gets the same number.
     private static final int MIN_CONNECTIONS = 8;
 
-    /// Starts a cluster in an empty directory below `parent`.
-    ///
-    /// @param progress receives messages about long steps
+    /// Starts a cluster in a temporary directory below `parent`.
     static ClusterUnderTest start(
             ServerProgram program, Scenario scenario, Path parent, Consumer<String> progress)
             throws IOException, InterruptedException {
-        Path directory = DataDirectory.create(parent);
-        try {
-            int members = scenario.members();
-            ServerProgram started = withQuota(scenario, program);
-            LocalCluster cluster =
-                    scenario.kind().isProduction()
-                            ? LocalCluster.startBehindProxies(started, members, directory, true)
-                            : LocalCluster.start(started, members, directory);
-            int perMember = (MIN_CONNECTIONS + members - 1) / members;
-            Connections connections = Connections.open(cluster.target(), perMember * members);
-            return new ClusterUnderTest(
-                    program,
-                    cluster,
-                    connections,
-                    Workloads.of(scenario, cluster, connections, progress),
-                    directory);
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            DataDirectory.delete(directory);
-            throw e;
-        }
+        int size = scenario.members();
+        Network network = scenario.kind().isProduction() ? Network.PROXIED : Network.PLAIN;
+        return Startup.run(closer -> {
+            Path data = closer.add(DataDirectory.create(parent)).path();
+            var cluster =
+                    closer.add(
+                            LocalCluster.start(withQuota(scenario, program), size, data, network));
+            int count = Math.ceilDiv(MIN_CONNECTIONS, size) * size;
+            var connections = closer.add(Connections.open(cluster.target(), count));
+            var workload = closer.add(Workloads.of(scenario, cluster, connections, progress));
+            return new ClusterUnderTest(program, cluster, connections, workload, closer);
+        });
     }
 
     /// The same cluster with the prepared workload of a scenario that shares it. Only the original
     /// is closed.
     ClusterUnderTest preparedFor(Scenario scenario, Consumer<String> progress)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Workload next = Workloads.of(scenario, cluster, connections, progress);
         next.prepare();
-        return new ClusterUnderTest(program, cluster, connections, next, directory);
+        return new ClusterUnderTest(program, cluster, connections, next, closer);
     }
 
     /// Raises the quota for large stores and large values, because etcd's default is 2 GB.
@@ -63,12 +56,9 @@ record ClusterUnderTest(
                 : program;
     }
 
-    /// Ends the processes and deletes their data.
+    /// Stops the processes and deletes their data.
     @Override
-    public void close() throws IOException {
-        workload.close();
-        connections.close();
-        cluster.close();
-        DataDirectory.delete(directory);
+    public void close() {
+        closer.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.bench.compare;
 
 import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.report.ResultCollector;
 import io.leme.bench.report.Results;
 import java.util.ArrayList;
 import java.util.List;

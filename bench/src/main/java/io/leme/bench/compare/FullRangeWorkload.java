@@ -1,5 +1,6 @@
 package io.leme.bench.compare;
 
+import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.load.Connections;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
@@ -71,7 +72,7 @@ final class FullRangeWorkload implements Workload {
                     case ONE_MESSAGE -> Loads.fullRange(connections, keys, responseBytes);
                     case STREAM -> Loads.fullRangeStream(connections, keys, responseBytes);
                 };
-        Measurement measurement = new LoadDriver(load, pace, phases).run(meter::start, meter::stop);
+        Measurement measurement = new LoadDriver(load, pace, phases).run(meter);
         return RunResult.of(measurement)
                 .with(Figure.BYTES, measurement.perSecond() * responseBytes / 1e6);
     }

@@ -1,22 +1,27 @@
 package io.leme.bench.compare;
 
 import io.leme.bench.cluster.LocalCluster;
-import io.leme.bench.load.Compaction;
+import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.FixedCountRun;
+import io.leme.bench.load.GrpcLoad;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
+import io.leme.bench.load.Meter;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.StoreFiller;
 import io.leme.bench.report.Figure;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.KVGrpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /// Workload that fills a store until it is large, and measures it before and after.
@@ -45,7 +50,6 @@ final class LargeStoreWorkload implements Workload {
 
     private static final double MEBIBYTE = 1 << 20;
     private static final long SEQUENCE_STEP = 1L << 32;
-    private static final Optional<ResourceMeter> UNMETERED = Optional.empty();
 
     private final LocalCluster cluster;
     private final Connections connections;
@@ -68,33 +72,26 @@ final class LargeStoreWorkload implements Workload {
     }
 
     @Override
-    public void prepare() {
+    public void prepare() throws IOException {
         long needed = (long) FREE_SPACE_FACTOR * cluster.size() * keys.count() * VALUE_BYTES;
-        try {
-            if (cluster.freeBytes() < needed) {
-                throw new IllegalStateException(
-                        String.format(
-                                Locale.ROOT,
-                                "the disk has %,.0f MiB left, and this needs about %,.0f",
-                                cluster.freeBytes() / MEBIBYTE,
-                                needed / MEBIBYTE));
-            }
-        } catch (IOException e) {
-            throw new IllegalStateException("the disk's free space cannot be read", e);
+        if (cluster.freeBytes() < needed) {
+            throw new IOException(
+                    "the disk has %d MiB left, and this needs about %d"
+                            .formatted(cluster.freeBytes() >> 20, needed >> 20));
         }
     }
 
     @Override
     public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Phases ramped = new Phases(phases.warmUp().dividedBy(RAMP_SHARE), phases.measure());
         var _ = new LoadDriver(Loads.put(connections, fewKeys), pace, phases).run();
         settle();
-        Measurement empty = puts(Loads.put(connections, fewKeys), pace, ramped, UNMETERED);
+        Measurement empty = puts(Loads.put(connections, fewKeys), pace, ramped, Meter.NONE);
         double filledPerSecond = fill();
         settle();
-        Measurement full = puts(Loads.put(connections, keys), pace, ramped, Optional.of(meter));
-        restart();
+        Measurement full = puts(Loads.put(connections, keys), pace, ramped, meter);
+        cluster.crashAndRestart();
         try (Connections reconnected = Connections.open(cluster.target(), connections.size())) {
             double overwrittenPerSecond = overwrite(reconnected);
             RunResult result =
@@ -110,54 +107,58 @@ final class LargeStoreWorkload implements Workload {
         }
     }
 
-    private Measurement puts(Load load, Pace pace, Phases phases, Optional<ResourceMeter> meter)
+    private Measurement puts(Load load, Pace pace, Phases phases, Meter meter)
             throws InterruptedException {
         nextSequence += SEQUENCE_STEP;
-        Measurement measured =
-                new LoadDriver(load, pace, phases, nextSequence)
-                        .run(
-                                () -> meter.ifPresent(ResourceMeter::start),
-                                () -> meter.ifPresent(ResourceMeter::stop));
+        Measurement measured = new LoadDriver(load, pace, phases, nextSequence).run(meter);
         firstFailure = firstFailure.or(measured::firstFailure);
         return measured;
     }
 
     private double fill() throws InterruptedException {
-        int requests = (keys.count() + Loads.PUTS_PER_TXN - 1) / Loads.PUTS_PER_TXN;
+        int requests = Math.ceilDiv(keys.count(), Loads.PUTS_PER_TXN);
         long start = System.nanoTime();
-        new StoreFiller(Loads.fill(connections, keys), requests, FILLING_IN_FLIGHT)
-                .run(done -> {
-                    recordUsage(String.format(Locale.ROOT, "%,d keys", done * Loads.PUTS_PER_TXN));
-                    var _ = Compaction.start(connections);
-                });
+        FixedCountRun.of(Loads.fill(connections, keys), requests, FILLING_IN_FLIGHT)
+                .require(
+                        "filling the store",
+                        Runnable::run,
+                        done -> {
+                            recordUsage(done * Loads.PUTS_PER_TXN + " keys");
+                            var _ = compact(connections);
+                        });
         return perSecond(keys.count(), start);
+    }
+
+    /// Compacts all superseded revisions.
+    ///
+    /// @return the seconds until the first member has deleted them physically
+    private static CompletableFuture<Double> compact(Connections store) {
+        long start = System.nanoTime();
+        var request = CompactionRequest.newBuilder().setRevision(store.revision(SETTLE_TIMEOUT));
+        var seconds = new CompletableFuture<Double>();
+        Runnable end = () -> seconds.complete((System.nanoTime() - start) / 1e9);
+        GrpcLoad.of(store, KVGrpc.getCompactMethod(), _ -> request.setPhysical(true).build())
+                .start(0, 0, Load.Done.of(end, seconds::completeExceptionally));
+        return seconds;
     }
 
     private double overwrite(Connections reconnected) throws InterruptedException {
         long start = System.nanoTime();
         int requests = Math.max(1, keys.count() / 2 / Loads.PUTS_PER_TXN);
-        new StoreFiller(Loads.scatter(reconnected, keys, requests), requests, FILLING_IN_FLIGHT)
-                .run(done ->
-                        recordUsage(
-                                String.format(
-                                        Locale.ROOT, "%,d overwrites", done * Loads.PUTS_PER_TXN)));
+        FixedCountRun.of(Loads.scatter(reconnected, keys, requests), requests, FILLING_IN_FLIGHT)
+                .require(
+                        "overwriting",
+                        Runnable::run,
+                        done -> recordUsage(done * Loads.PUTS_PER_TXN + " overwrites"));
         return perSecond((long) requests * Loads.PUTS_PER_TXN, start);
     }
 
     /// Compacts the store, and waits until its background work has ended.
     private void settle() throws InterruptedException {
         recordUsage("settling");
-        var _ = Compaction.start(connections).await();
+        var _ = compact(connections).join();
         new IdleWait(List.of(cluster), SETTLE_TIMEOUT).await();
         recordUsage("settled");
-    }
-
-    private void restart() throws InterruptedException {
-        try {
-            cluster.crashAndRestart();
-        } catch (IOException e) {
-            throw new IllegalStateException("the cluster cannot be started again", e);
-        }
     }
 
     /// Measures puts before and during a compaction, and for one more measurement after it, because
@@ -167,22 +168,22 @@ final class LargeStoreWorkload implements Workload {
             throws InterruptedException {
         Load load = Loads.put(reconnected, keys);
         recordUsage("puts without a compaction");
-        Measurement before = puts(load, pace, phases, UNMETERED);
+        Measurement before = puts(load, pace, phases, Meter.NONE);
         recordUsage("puts with a compaction");
         Phases noWarmUp = new Phases(Duration.ZERO, phases.measure());
-        Compaction compaction = Compaction.start(reconnected);
-        Measurement during = puts(load, pace, noWarmUp, UNMETERED);
+        CompletableFuture<Double> compaction = compact(reconnected);
+        Measurement during = puts(load, pace, noWarmUp, Meter.NONE);
         boolean compacted = false;
         while (!compacted) {
             compacted = compaction.isDone();
-            during = during.plus(puts(load, pace, noWarmUp, UNMETERED));
+            during = during.plus(puts(load, pace, noWarmUp, Meter.NONE));
             recordUsage("puts with a compaction");
         }
         // A failure in any of the measurements makes the whole run a failed one.
         Measurement shown =
                 full.failures() > 0 ? full : firstFailure.map(full::withFailure).orElse(full);
         return RunResult.of(shown)
-                .with(Figure.COMPACTED, compaction.await())
+                .with(Figure.COMPACTED, compaction.join())
                 .with(Figure.P99_BEFORE, before.latencyMillis(99))
                 .with(Figure.P99_COMPACTING, during.latencyMillis(99))
                 .with(Figure.LONGEST, during.latencyMillis(100))
@@ -190,21 +191,17 @@ final class LargeStoreWorkload implements Workload {
     }
 
     private void recordUsage(String what) {
-        try {
-            long resident = cluster.largestResidentBytes();
-            long disk = cluster.diskBytes();
-            maxResidentBytes = Math.max(maxResidentBytes, resident);
-            maxDiskBytes = Math.max(maxDiskBytes, disk);
-            progress.accept(
-                    String.format(
-                            Locale.ROOT,
-                            "%s: RSS %,.0f MiB, disk %,.0f MiB",
-                            what,
-                            resident / MEBIBYTE,
-                            disk / MEBIBYTE));
-        } catch (IOException e) {
-            throw new IllegalStateException("the members' files cannot be counted", e);
-        }
+        long resident = cluster.largestResidentBytes();
+        long disk = cluster.diskBytes();
+        maxResidentBytes = Math.max(maxResidentBytes, resident);
+        maxDiskBytes = Math.max(maxDiskBytes, disk);
+        progress.accept(
+                String.format(
+                        Locale.ROOT,
+                        "%s: RSS %,.0f MiB, disk %,.0f MiB",
+                        what,
+                        resident / MEBIBYTE,
+                        disk / MEBIBYTE));
     }
 
     private static double perSecond(long operations, long startNanos) {

@@ -1,22 +1,25 @@
 package io.leme.bench.compare;
 
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.ResourceMeter;
+import io.leme.bench.load.BackgroundLoad;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.FixedCountRun;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.StoreFiller;
-import io.leme.bench.load.WatchedUpdates;
+import io.leme.bench.load.WatchLoad;
 import io.leme.bench.report.Figure;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// Workload under the conditions of production: TLS, a round trip between the members, which are
-/// called in turn, and values that are edited as the objects of Kubernetes are.
+/// A workload that resembles production: TLS, network delay between the members, requests to all
+/// members in turn, and values that change like Kubernetes objects.
 ///
 /// Each size of values has keys of its own, which [#prepare] creates, so that every write is an
 /// update and every previous value has the size of the scenario.
@@ -52,7 +55,7 @@ final class ProductionWorkload implements Workload {
         this.connections = connections;
         this.progress = progress;
         this.keys = keys(scenario);
-        this.updates = WatchedUpdates.updates(connections, keys);
+        this.updates = WatchLoad.updates(connections, keys);
         boolean reads = scenario.kind() == ScenarioKind.READ;
         this.requests = new Workloads.Requests(reads ? Loads.get(connections, keys) : updates);
     }
@@ -68,12 +71,13 @@ final class ProductionWorkload implements Workload {
     }
 
     /// Warms a cluster up for all scenarios that share it.
-    static void warmUp(ClusterUnderTest tested, Duration length) throws InterruptedException {
+    static void warmUp(ClusterUnderTest tested, Duration length)
+            throws IOException, InterruptedException {
         if (length.isZero()) {
             return;
         }
         Phases part = new Phases(Duration.ZERO, length.dividedBy(WARM_UP.size()));
-        ResourceMeter unread = new ResourceMeter(tested.cluster(), List.of());
+        ResourceMeter unread = new ResourceMeter(tested.cluster());
         for (Scenario scenario : Scenario.parseAll(WARM_UP)) {
             Workload workload = tested.preparedFor(scenario, text -> {}).workload();
             var _ = workload.run(scenario.pace(), part, unread);
@@ -82,21 +86,21 @@ final class ProductionWorkload implements Workload {
 
     /// Creates each key, or reads its mod revision if it exists.
     @Override
-    public void prepare() throws InterruptedException {
+    public void prepare() throws IOException, InterruptedException {
         cluster.setRoundTrip(Duration.ZERO);
-        new StoreFiller(updates, keys.count(), FILLING_IN_FLIGHT).run();
+        FixedCountRun.of(updates, keys.count(), FILLING_IN_FLIGHT).require("creating the keys");
     }
 
     @Override
     public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         cluster.setRoundTrip(Duration.ofMillis(scenario.roundTripMillis()));
         if (scenario.kind() == ScenarioKind.ROLLING_RESTART) {
             return new RollingRestart(cluster, connections, updates, progress)
                     .run(pace, phases, meter);
         }
-        try (WatchedUpdates watchers =
-                WatchedUpdates.watch(connections, keys, cluster.size(), phases)) {
+        try (var watchers =
+                WatchLoad.withPreviousValues(connections, keys, cluster.size(), phases)) {
             return withEvents(requests.run(pace, phases, meter).measurement(), watchers.events());
         }
     }
@@ -108,5 +112,45 @@ final class ProductionWorkload implements Workload {
                 ? result
                 : result.with(Figure.EVENT_P50, events.latencyMillis(50))
                         .with(Figure.EVENT_P99, events.latencyMillis(99));
+    }
+
+    /// Workload of writes in an open loop while each member is stopped with SIGTERM and started
+    /// again. The next member follows one length of a measurement after the last one answers.
+    ///
+    /// @param progress receives a message for each member
+    record RollingRestart(
+            LocalCluster cluster, Connections connections, Load writes, Consumer<String> progress)
+            implements Workload {
+        @Override
+        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
+                throws IOException, InterruptedException {
+            if (!(pace instanceof Pace.OpenLoop open)) {
+                throw new IllegalArgumentException(
+                        "a rolling restart needs an open loop, not " + pace);
+            }
+            try (BackgroundLoad load = BackgroundLoad.start(connections, writes, open)) {
+                Thread.sleep(phases.warmUp());
+                meter.start();
+                long start = System.nanoTime();
+                for (int member = 0; member < cluster.size(); member++) {
+                    cluster.stop(member);
+                    progress.accept(
+                            "  stopped member %d of %d".formatted(member + 1, cluster.size()));
+                    cluster.restart(member);
+                    load.reconnect();
+                    Thread.sleep(phases.measure());
+                }
+                meter.stop();
+                Duration gap = load.successes().longestGap(start, System.nanoTime());
+                return result(load.stop(), gap);
+            }
+        }
+
+        /// Counts no operations, because the CPU time of the processes that have ended is unknown.
+        private static RunResult result(Measurement all, Duration longestGap) {
+            return new RunResult(0, all, Figure.of(all))
+                    .with(Figure.LONGEST_GAP, longestGap.toNanos() / 1e6)
+                    .with(Figure.FAILED_PUTS, (double) all.failures());
+        }
     }
 }

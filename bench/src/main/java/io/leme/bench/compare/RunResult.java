@@ -14,9 +14,7 @@ record RunResult(long operations, Measurement measurement, Map<Figure, Double> f
 
     /// With the rate and the latencies of the measured operations.
     static RunResult of(Measurement measurement) {
-        Map<Figure, Double> figures = latencies(measurement);
-        figures.put(Figure.RATE, measurement.perSecond());
-        return new RunResult(measurement.operations(), measurement, figures);
+        return new RunResult(measurement.operations(), measurement, Figure.of(measurement));
     }
 
     RunResult with(Figure figure, double value) {
@@ -32,11 +30,8 @@ record RunResult(long operations, Measurement measurement, Map<Figure, Double> f
                 .with(Figure.RATE, others / measurement.seconds());
     }
 
-    private static Map<Figure, Double> latencies(Measurement measurement) {
-        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-        figures.put(Figure.P50, measurement.latencyMillis(50));
-        figures.put(Figure.P99, measurement.latencyMillis(99));
-        figures.put(Figure.P999, measurement.latencyMillis(99.9));
-        return figures;
+    /// Adds the rate as a percentage of the rate without the disturbance.
+    RunResult comparedTo(Measurement undisturbed) {
+        return with(Figure.KEPT, 100 * measurement.perSecond() / undisturbed.perSecond());
     }
 }

@@ -42,7 +42,7 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
             throw new IllegalArgumentException("1, 3 or 5 members, not " + members);
         }
         if (load < 1 || size < 1) {
-            throw new IllegalArgumentException("at least one in flight, and a size of one");
+            throw new IllegalArgumentException("the load and the size must be at least 1");
         }
         if (members < kind.minMembers()) {
             throw new IllegalArgumentException(
@@ -191,7 +191,7 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
     public static String kinds() {
         return Arrays.stream(ScenarioKind.values())
                 .map(kind -> kind.word() + kind.size().map(what -> " (" + what + ")").orElse(""))
-                .collect(Collectors.joining(", ", "kinds (and what their size is): ", ""));
+                .collect(Collectors.joining(", ", "kinds (with the unit of SIZE): ", ""));
     }
 
     public String title() {

@@ -1,15 +1,17 @@
 package io.leme.bench.compare;
 
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.compare.Workloads.ColdPutWorkload;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
 import io.leme.bench.report.Figure;
+import io.leme.bench.report.ResultCollector;
 import io.leme.bench.report.Sample;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ final class ScenarioRunner {
     /// Default puts per second while the leader changes: far below the limit of any store.
     private static final double LEADER_CHANGE_RATE = 500;
 
+    private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
     private static final Phases DRIVER_WARM_UP = new Phases(Duration.ZERO, Duration.ofSeconds(15));
 
     private final Scenario scenario;
@@ -55,7 +58,7 @@ final class ScenarioRunner {
     /// measurement, on the processors of the servers.
     private void warmUpDriver() throws IOException, InterruptedException {
         try (ClusterUnderTest ceiling = start(ServerProgram.ceiling(List.of()))) {
-            ResourceMeter unread = new ResourceMeter(ceiling.cluster(), List.of());
+            ResourceMeter unread = new ResourceMeter(ceiling.cluster());
             var _ = ceiling.workload().run(paceAlone(), DRIVER_WARM_UP, unread);
         }
     }
@@ -102,7 +105,7 @@ final class ScenarioRunner {
                 alternate(running, pace.get());
             }
         } finally {
-            close(running);
+            running.forEach(ClusterUnderTest::close);
         }
     }
 
@@ -128,7 +131,7 @@ final class ScenarioRunner {
                 new ScenarioRunner(next, plan, results).runOn(running);
             }
         } finally {
-            close(running);
+            running.forEach(ClusterUnderTest::close);
         }
     }
 
@@ -140,13 +143,6 @@ final class ScenarioRunner {
                     () -> prepared.add(tested.preparedFor(scenario, results::report)));
         }
         alternate(prepared, scenario.pace());
-    }
-
-    private void close(List<ClusterUnderTest> running) throws InterruptedException {
-        for (ClusterUnderTest tested : running) {
-            String description = "%s: %s, end".formatted(scenario.title(), tested.program().name());
-            results.attempt(description, tested::close);
-        }
     }
 
     private void startAndWarmUp(ServerProgram program, List<ClusterUnderTest> running)
@@ -188,7 +184,7 @@ final class ScenarioRunner {
                 results.attempt(
                         description(tested.program(), number),
                         () -> {
-                            new IdleWait(others).await();
+                            new IdleWait(others, IDLE_TIMEOUT).await();
                             Phases phases = new Phases(plan.ramp(), plan.measure());
                             measure(tested, others, pace, phases, number);
                         });
@@ -203,13 +199,13 @@ final class ScenarioRunner {
 
     /// @return the rate in the last third of the warm-up, if there was a warm-up
     private Optional<Double> warmUp(ClusterUnderTest tested, Pace pace)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Duration length = plan.warmUpOf(tested.program());
         if (length.isZero()) {
             return Optional.empty();
         }
         Phases phases = new Phases(length.multipliedBy(2).dividedBy(3), length.dividedBy(3));
-        ResourceMeter unread = new ResourceMeter(tested.cluster(), List.of());
+        ResourceMeter unread = new ResourceMeter(tested.cluster());
         RunResult result = tested.workload().run(pace, phases, unread);
         return Optional.ofNullable(result.figures().get(Figure.RATE));
     }
@@ -227,7 +223,7 @@ final class ScenarioRunner {
         double rate =
                 plan.openRate() > 0 ? plan.openRate() : slowest.orElse(0) * scenario.size() / 100;
         if (rate <= 0) {
-            results.addProblem(scenario.title() + ": no store's rate to take a share of");
+            results.addProblem(scenario.title() + ": the warm-up measured no rate");
             return Optional.empty();
         }
         results.report("%s: %.0f requests a second".formatted(scenario.title(), rate));
@@ -236,11 +232,11 @@ final class ScenarioRunner {
 
     private void measure(
             ClusterUnderTest tested, List<LocalCluster> others, Pace pace, Phases phases, int round)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         ResourceMeter meter = new ResourceMeter(tested.cluster(), others);
         RunResult result = tested.workload().run(pace, phases, meter);
-        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-        figures.putAll(meter.figures(result.operations()));
+        Map<Figure, Double> figures = meter.figures(result.operations());
+        figures.put(Figure.MEMORY, meter.residentMebibytes());
         figures.putAll(result.figures());
         String name = tested.program().name();
         results.add(

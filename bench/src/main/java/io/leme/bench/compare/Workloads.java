@@ -1,7 +1,11 @@
 package io.leme.bench.compare;
 
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.ResourceMeter;
+import io.leme.bench.compare.LeaderChangeWorkload.LeaderKills;
+import io.leme.bench.compare.LeaderChangeWorkload.LeaderTransfers;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.FixedCountRun;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
@@ -9,8 +13,9 @@ import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.StoreFiller;
+import io.leme.bench.load.SuccessRates;
 import io.leme.bench.load.TxnLoad;
+import io.leme.bench.load.WatchLoad;
 import io.leme.bench.report.Figure;
 import java.time.Duration;
 import java.util.Map;
@@ -60,10 +65,18 @@ final class Workloads {
                 yield new ReadWorkload(connections, all, Loads.count(connections, all));
             }
             case KEEP_ALIVE -> new KeepAliveWorkload(connections, scenario.inFlight());
-            case WATCH, WATCH_IN_TURN -> new WatchWorkloads.EventDelivery(connections, keys, size);
-            case CATCH_UP -> WatchWorkloads.CatchUp.on(cluster, connections, keys, size);
-            case STALLED_WATCH -> WatchWorkloads.StalledWatcher.on(cluster, connections, keys);
-            case WATCHERS -> new WatchWorkloads.ManyWatchers(connections, size, VALUE_BYTES);
+            case WATCH, WATCH_IN_TURN ->
+                    (pace, phases, meter) ->
+                            RunResult.of(
+                                    WatchLoad.measure(
+                                            connections, keys, size, pace, phases, meter));
+            case CATCH_UP ->
+                    new CatchUpWorkload(
+                            connections, Connections.open(cluster.target(), 1), keys, size);
+            case STALLED_WATCH ->
+                    new StalledWatchWorkload(
+                            connections, Connections.open(cluster.target(), 1), keys);
+            case WATCHERS -> new ManyWatchersWorkload(cluster, connections, size, VALUE_BYTES);
             case LARGE -> new LargeStoreWorkload(cluster, connections, size, progress);
             case FAILOVER ->
                     new LeaderChangeWorkload(
@@ -78,8 +91,9 @@ final class Workloads {
 
     /// Puts every key once.
     static void fill(Connections connections, KeyGenerator keys) throws InterruptedException {
-        int requests = (keys.count() + Loads.PUTS_PER_TXN - 1) / Loads.PUTS_PER_TXN;
-        new StoreFiller(Loads.fill(connections, keys), requests, FILLING_IN_FLIGHT).run();
+        int requests = Math.ceilDiv(keys.count(), Loads.PUTS_PER_TXN);
+        FixedCountRun.of(Loads.fill(connections, keys), requests, FILLING_IN_FLIGHT)
+                .require("filling the store");
     }
 
     /// One load. Each run continues after the keys of the previous one, so that it does not repeat
@@ -95,8 +109,7 @@ final class Workloads {
         public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
                 throws InterruptedException {
             long first = sequence.getAndAdd(SEQUENCE_STEP);
-            return RunResult.of(
-                    new LoadDriver(load, pace, phases, first).run(meter::start, meter::stop));
+            return RunResult.of(new LoadDriver(load, pace, phases, first).run(meter));
         }
     }
 
@@ -111,7 +124,7 @@ final class Workloads {
         @Override
         public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
                 throws InterruptedException {
-            return RunResult.of(new LoadDriver(load, pace, phases).run(meter::start, meter::stop));
+            return RunResult.of(new LoadDriver(load, pace, phases).run(meter));
         }
     }
 
@@ -132,7 +145,31 @@ final class Workloads {
                     new Measurement(1, ready.toNanos() / 1e9, histogram, 0, Optional.empty());
             return new RunResult(0, once, Map.of())
                     .with(Figure.READY, ready.toNanos() / 1e6)
-                    .with(Figure.IDLE_CPU, meter.cpuPercent());
+                    .with(Figure.IDLE_CPU, 100 * meter.cpuSeconds() / meter.seconds());
+        }
+    }
+
+    /// Workload of puts to processes that have just started. It reports the rates in the first,
+    /// third and last sixth of the time, because a JVM compiles meanwhile.
+    record ColdPutWorkload(LocalCluster cluster, Load puts) implements Workload {
+        /// Begins when every member answers, without a warm-up. A sixth of it is 10 s.
+        static final Phases FIRST_MINUTE = new Phases(Duration.ZERO, Duration.ofMinutes(1));
+
+        private static final int SLICES = 6;
+
+        @Override
+        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
+                throws InterruptedException {
+            long start = System.nanoTime() + phases.warmUp().toNanos();
+            var rates = new SuccessRates(start, phases.measure(), SLICES);
+            Measurement measurement = new LoadDriver(rates.counting(puts), pace, phases).run(meter);
+            return RunResult.of(measurement)
+                    .with(Figure.FIRST_RATE, rates.perSecond(0))
+                    .with(Figure.THIRD_RATE, rates.perSecond(2))
+                    .with(Figure.LAST_RATE, rates.perSecond(SLICES - 1))
+                    .with(Figure.READY, cluster.readyAfter().toNanos() / 1e6)
+                    .with(Figure.READY_CPU, cluster.cpuSecondsUntilReady())
+                    .with(Figure.LOAD_CPU, meter.cpuSeconds());
         }
     }
 }

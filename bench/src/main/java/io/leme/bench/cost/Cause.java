@@ -3,7 +3,7 @@ package io.leme.bench.cost;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// What a member may do beside a put, and so delay it.
+/// Background work of a member that can delay a put.
 enum Cause {
     COLLECTION("collection", "VM Thread|GC Thread.*"),
     NEW_SEGMENT("new segment", ""),

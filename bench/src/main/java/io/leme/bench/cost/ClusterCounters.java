@@ -1,6 +1,7 @@
 package io.leme.bench.cost;
 
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.ProcFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,7 @@ record ClusterCounters(
             logs.add(Files.readString(CollectorLog.file(directory, id)));
         }
         // The counter of a process would count a whole folio of the page cache for a small write.
-        long kibibytes = (long) sum(Files.readString(Path.of("/proc/vmstat")), "pgpgout");
+        long kibibytes = (long) sum(ProcFiles.read("vmstat"), "pgpgout");
         return new ClusterCounters(
                 threads.wakeUps(),
                 threads.preemptions(),

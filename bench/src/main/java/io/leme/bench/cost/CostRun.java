@@ -3,27 +3,29 @@ package io.leme.bench.cost;
 import io.grpc.Channel;
 import io.leme.bench.cluster.ClusterLeader;
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProcess;
 import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.http.ApiEndpoint;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.HttpConnector;
+import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.load.Connections;
 import io.leme.bench.load.KeyGenerator;
-import io.leme.store.tls.RestrictedTrustManager;
+import io.leme.bench.load.Polling;
+import io.leme.common.lifecycle.Closer;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -31,10 +33,8 @@ import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 
-/// Sends lone puts to three members with TLS, and counts what each one costs them together.
+/// Sends one put at a time to three members with TLS, and counts the resources used per put.
 public final class CostRun {
     private static final int MEMBERS = 3;
     private static final int KEYS = 100;
@@ -46,14 +46,14 @@ public final class CostRun {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final LocalCluster cluster;
-    private final HttpClient http;
+    private final List<HttpConnections> scrapers = new ArrayList<>();
     private final Path directory;
     private final int puts;
     private long sequence;
 
-    private CostRun(LocalCluster cluster, HttpClient http, Path directory, int puts) {
+    private CostRun(LocalCluster cluster, Path directory, int puts) {
         this.cluster = cluster;
-        this.http = http;
+
         this.directory = directory;
         this.puts = puts;
     }
@@ -68,16 +68,18 @@ public final class CostRun {
             List<String> javaOptions,
             Path directory,
             Consumer<String> progress)
-            throws IOException, InterruptedException, GeneralSecurityException {
+            throws IOException, InterruptedException {
         List<String> options = new ArrayList<>(javaOptions);
         options.add(CollectorLog.javaOption(directory));
         List<Column> columns = new ArrayList<>();
-        try (var cluster =
-                        LocalCluster.start(ServerProgram.leme(options), MEMBERS, directory, true);
+        try (var closer = new Closer();
+                var cluster =
+                        LocalCluster.start(
+                                ServerProgram.leme(options), MEMBERS, directory, Network.TLS);
                 var connections = Connections.open(cluster.target(), MEMBERS);
-                var leadership = ClusterLeader.of(cluster);
-                var http = httpClient(cluster.target().tls().orElseThrow().trustedCa())) {
-            var run = new CostRun(cluster, http, directory, puts);
+                var leadership = ClusterLeader.of(cluster.target())) {
+            var run = new CostRun(cluster, directory, puts);
+            run.connect(closer);
             for (int bytes : valueSizes) {
                 var keys = KeyGenerator.ofObjects("/cost/" + bytes + "/", KEYS, bytes);
                 for (int offset : List.of(0, 1)) {
@@ -89,16 +91,6 @@ public final class CostRun {
             }
         }
         return columns;
-    }
-
-    private static HttpClient httpClient(Path authority)
-            throws IOException, GeneralSecurityException {
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(
-                null,
-                new TrustManager[] {RestrictedTrustManager.ofServers(Optional.of(authority))},
-                null);
-        return HttpClient.newBuilder().sslContext(tls).version(HttpClient.Version.HTTP_1_1).build();
     }
 
     private long put(Channel member, KeyGenerator keys) {
@@ -190,12 +182,21 @@ public final class CostRun {
         return () -> folders.stream().mapToLong(File::lastModified).sum();
     }
 
+    /// The connections for metrics stay open, so that no handshake is counted.
+    private void connect(Closer closer) throws IOException, InterruptedException {
+        Path authority = cluster.target().tls().orElseThrow().trustedCa();
+        for (URI member : cluster.target().endpoints()) {
+            var connector =
+                    new HttpConnector(
+                            ApiEndpoint.anonymous(member, authority), HttpProtocol.HTTP_1_1);
+            scrapers.add(closer.add(connector.open(1, 1).reconnecting(connector)));
+        }
+    }
+
     private List<String> scrape() throws IOException, InterruptedException {
         List<String> pages = new ArrayList<>();
-        for (URI member : cluster.target().endpoints()) {
-            var request =
-                    HttpRequest.newBuilder(member.resolve("/metrics")).timeout(TIMEOUT).build();
-            pages.add(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+        for (HttpConnections member : scrapers) {
+            pages.add(member.call(OutgoingRequest.get("/metrics").accepting("*/*")).await(200));
         }
         return pages;
     }
@@ -203,8 +204,7 @@ public final class CostRun {
     /// Counts the system calls of processes with strace, because Linux has no counter for them.
     static final class SystemCalls {
         private static final Pattern TOTAL = Pattern.compile("(\\d+) +total");
-        private static final int POLL_MILLIS = 20;
-        private static final int MAX_POLLS = 500;
+        private static final Duration ATTACH_TIMEOUT = Duration.ofSeconds(10);
 
         private SystemCalls() {}
 
@@ -217,11 +217,11 @@ public final class CostRun {
             Files.deleteIfExists(log);
             try (ServerProcess strace = ServerProcess.start(command, log)) {
                 String attached = processIds.getLast() + " attached";
-                for (int polls = 0; !Files.readString(log).contains(attached); polls++) {
-                    if (!strace.isAlive() || polls == MAX_POLLS) {
-                        return Double.NaN;
-                    }
-                    Thread.sleep(POLL_MILLIS);
+                if (!Polling.until(
+                                ATTACH_TIMEOUT,
+                                () -> !strace.isAlive() || Files.readString(log).contains(attached))
+                        || !strace.isAlive()) {
+                    return Double.NaN;
                 }
                 load.run();
             }

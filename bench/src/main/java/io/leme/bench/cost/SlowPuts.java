@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/// Records the latencies of lone puts, and what else the members did during each.
+/// Records the latency of each put, and the background work that overlapped it.
 final class SlowPuts {
     /// Threads that have run for less than this part of a put's time don't explain it.
     private static final double MIN_SHARE = 0.2;

@@ -1,4 +1,4 @@
-/// `leme bench cost`: counts what a lone put costs a cluster.
+/// `leme bench cost`: counts the resources that a cluster uses for a single put.
 @NullMarked
 package io.leme.bench.cost;
 

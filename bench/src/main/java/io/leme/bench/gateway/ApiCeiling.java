@@ -1,7 +1,9 @@
 package io.leme.bench.gateway;
 
+import io.leme.bench.cluster.ApiServer;
 import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.http.ApiEndpoint;
+import io.leme.bench.cluster.ExternalApiServer;
+import io.leme.bench.cluster.Startup;
 import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.http.LocalTlsServer;
 import io.leme.machinery.pki.PkiDirectory;
@@ -28,31 +30,33 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// An API server within this process that does nothing: it answers every request with an object of
 /// the size of a pod.
-public final class ApiCeiling implements ApiServer {
+final class ApiCeiling {
     private static final int MAX_BODY_BYTES = 1 << 20;
     private static final byte[] OBJECT =
             "{\"metadata\":{\"resourceVersion\":\"1\",\"filler\":\"%s\"}}"
                     .formatted("x".repeat(3000))
                     .getBytes(StandardCharsets.US_ASCII);
 
-    private final Path data;
-    private final LocalTlsServer server;
-
-    private ApiCeiling(Path data, LocalTlsServer server) {
-        this.data = data;
-        this.server = server;
-    }
+    private ApiCeiling() {}
 
     /// @param parent directory for its keys
-    public static ApiCeiling start(HttpProtocol protocol, Path parent) throws IOException {
-        Path data = DataDirectory.create(parent);
-        var keys = PkiDirectory.open(data, Clock.systemUTC(), new SecureRandom());
-        return new ApiCeiling(
-                data,
-                new LocalTlsServer(protocol, keys, pipeline -> addHandlers(protocol, pipeline)));
+    static ApiServer start(HttpProtocol protocol, Path parent)
+            throws IOException, InterruptedException {
+        return Startup.run(closer -> {
+            Path data = closer.add(DataDirectory.create(parent)).path();
+            var keys = PkiDirectory.open(data, Clock.systemUTC(), new SecureRandom());
+            var server =
+                    closer.add(
+                            new LocalTlsServer(
+                                    protocol, keys, pipeline -> addHandlers(protocol, pipeline)));
+            return new ExternalApiServer(
+                    server.endpoint(), List.of(), Map.of(), Optional.of(closer));
+        });
     }
 
     private static void addHandlers(HttpProtocol protocol, ChannelPipeline pipeline) {
@@ -93,31 +97,5 @@ public final class ApiCeiling implements ApiServer {
             }
             var _ = context.writeAndFlush(response);
         }
-    }
-
-    @Override
-    public String name() {
-        return "ceiling";
-    }
-
-    @Override
-    public ApiEndpoint endpoint() throws IOException {
-        return server.endpoint();
-    }
-
-    @Override
-    public List<Long> processIds() {
-        return List.of();
-    }
-
-    @Override
-    public boolean outlivesRun() {
-        return false;
-    }
-
-    @Override
-    public void close() throws IOException {
-        server.close();
-        DataDirectory.delete(data);
     }
 }

@@ -1,34 +1,25 @@
 package io.leme.bench.gateway;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.body.RequestBodies;
 import io.leme.bench.http.BlockingResponse;
 import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.OutgoingRequest;
+import io.leme.bench.load.Polling;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
 /// The namespace of one run, with the paths of its objects.
-public final class BenchNamespace {
+public record BenchNamespace(HttpConnections connections, String name) {
     private static final String NAMESPACES = "/api/v1/namespaces";
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     /// How long the controllers of the cluster may take to finalize a namespace.
     private static final Duration FINALIZED_WITHIN = Duration.ofSeconds(10);
-
-    private static final int CHECK_MILLIS = 200;
-
-    private final HttpConnections connections;
-    private final String name;
-
-    private BenchNamespace(HttpConnections connections, String name) {
-        this.connections = connections;
-        this.name = name;
-    }
 
     /// Creates a namespace, and its service account `default`, which pods need. A controller of the
     /// cluster may create the account too.
@@ -48,17 +39,12 @@ public final class BenchNamespace {
     public ReplicaSetPods createReplicaSet(int deployment, int podBytes)
             throws IOException, InterruptedException {
         var request = OutgoingRequest.post(replicaSets(), ReplicaSetPods.replicaSet(deployment));
-        String uid =
-                JSON.readTree(connections.call(request).await(201)).at("/metadata/uid").asText();
+        String uid = connections.call(request).json(201).at("/metadata/uid").asText();
         return new ReplicaSetPods(deployment, podBytes, uid);
     }
 
     private String replicaSets() {
         return "/apis/apps/v1/namespaces/" + name + "/replicasets";
-    }
-
-    public String name() {
-        return name;
     }
 
     public String pods() {
@@ -88,33 +74,22 @@ public final class BenchNamespace {
         for (String objects : List.of(configMaps(), leases(), replicaSets(), serviceAccounts())) {
             send(HttpMethod.DELETE, objects).await(200, 404);
         }
-        long deadline = System.nanoTime() + FINALIZED_WITHIN.toNanos();
-        while (exists()) {
-            if (System.nanoTime() - deadline > 0) {
-                removeFinalizers();
-                return;
-            }
-            Thread.sleep(CHECK_MILLIS);
+        if (!Polling.until(
+                FINALIZED_WITHIN, () -> send(HttpMethod.GET, path()).status(200, 404) == 404)) {
+            removeFinalizers();
         }
-    }
-
-    private boolean exists() throws IOException, InterruptedException {
-        BlockingResponse found = send(HttpMethod.GET, path());
-        var _ = found.await(200, 404);
-        return found.status() == 200;
     }
 
     /// Does what a controller manager does for an empty namespace, because an API server without
     /// one keeps it for ever.
     private void removeFinalizers() throws IOException, InterruptedException {
         BlockingResponse found = send(HttpMethod.GET, path());
-        String text = found.await(200, 404);
-        if (found.status() == 404) {
+        if (found.status(200, 404) == 404) {
             return;
         }
-        ObjectNode namespace = (ObjectNode) JSON.readTree(text);
+        JsonNode namespace = found.json(200);
         namespace.withObjectProperty("spec").putArray("finalizers");
-        byte[] body = JSON.writeValueAsBytes(namespace);
+        byte[] body = namespace.toString().getBytes(StandardCharsets.UTF_8);
         var request = OutgoingRequest.of(HttpMethod.PUT, path() + "/finalize", body);
         var _ = connections.call(request).await(200, 404, 409);
     }

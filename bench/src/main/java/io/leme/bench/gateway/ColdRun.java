@@ -1,14 +1,15 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.ResponseHandler;
-import io.leme.bench.load.Measurement;
+import io.leme.bench.cluster.ApiServer;
+import io.leme.bench.cluster.ServerSource;
+import io.leme.bench.http.HttpLoad;
+import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.load.Phases;
+import io.leme.bench.report.ResultCollector;
 import io.leme.bench.report.Results;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Runs the scenario `cold`: pods are created and read and leases renewed from the moment at which
 /// the server is ready, and again after a minute of all three at once.
@@ -16,14 +17,12 @@ import java.util.function.Consumer;
 /// The results have a scenario for each step, with its begin and end in seconds of load.
 public final class ColdRun {
     private final GatewayPlan plan;
-    private final Consumer<String> progress;
-    private final SampleCollector results = new SampleCollector();
+    private final ResultCollector results;
     private Duration elapsed = Duration.ZERO;
 
-    /// @param progress receives a message before each step
-    public ColdRun(GatewayPlan plan, Consumer<String> progress) {
+    public ColdRun(GatewayPlan plan, ResultCollector results) {
         this.plan = plan;
-        this.progress = progress;
+        this.results = results;
     }
 
     /// @param source of the one server that is measured
@@ -35,15 +34,14 @@ public final class ColdRun {
         if (times.driverWarmUp().isPositive()) {
             warmUpDriver(times.driverWarmUp());
         }
-        progress.accept("cold: start");
+        results.report("cold: start");
         try (ApiServer server = source.open();
-                LoadSession session =
-                        LoadSession.open(server, plan.client(), results::addProblem)) {
-            results.add(server, "start", 1, server.startFigures());
+                LoadSession session = LoadSession.open(server, plan.client(), results)) {
+            results.addFigures("start", session.name(), 1, server.startFigures());
             measureEach(session, times.step());
             measure("mixed", session, mixed(session), times.mixed());
             measureEach(session, times.step());
-            progress.accept("cold: end");
+            results.report("cold: end");
         }
         return results.results(machine);
     }
@@ -51,13 +49,13 @@ public final class ColdRun {
     /// Sends the load to a server that does nothing, because the driver would otherwise compile
     /// during the first steps, on the processors of the server.
     private void warmUpDriver(Duration length) throws IOException, InterruptedException {
-        progress.accept("cold: warm-up of the driver");
+        results.report("cold: warm-up of the driver");
         GatewayPlan.Client client = plan.client();
         try (ApiServer ceiling = ApiCeiling.start(client.protocol(), plan.directory());
-                LoadSession session = LoadSession.open(ceiling, client, results::addProblem)) {
-            var phases = new Phases(Duration.ZERO, length.dividedBy(2));
-            var _ = session.load(session.pods().creating()).drive(phases, () -> {}, () -> {});
-            var _ = session.load(mixed(session)).drive(phases, () -> {}, () -> {});
+                LoadSession session = LoadSession.open(ceiling, client, results)) {
+
+            var _ = session.load(session.pods().creating()).drive(length.dividedBy(2));
+            var _ = session.load(mixed(session)).drive(length.dividedBy(2));
         }
     }
 
@@ -78,18 +76,16 @@ public final class ColdRun {
         Duration end = elapsed.plus(length);
         String title = "%s, %d-%d s".formatted(name, elapsed.toSeconds(), end.toSeconds());
         elapsed = end;
-        progress.accept("cold: " + title);
-        var meter = new GatewayMeter(session.server());
+        results.report("cold: " + title);
         var phases = new Phases(Duration.ZERO, length);
-        Measurement measured = session.load(requests).drive(phases, meter::start, meter::stop);
-        results.add(session.server(), title, 1, meter.figures(measured), measured);
+        session.measure(title, 1, meter -> session.load(requests).drive(phases, meter));
     }
 
     /// Requests of several sources in turn.
     record MixedRequests(List<HttpLoad.RequestSource> sources) implements HttpLoad.RequestSource {
         @Override
-        public void send(HttpConnections connections, int slot, long number, ResponseHandler handler) {
-            source(number).send(connections, slot, number, handler);
+        public OutgoingRequest request(int slot, long number) {
+            return source(number).request(slot, number);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.leme.bench.gateway;
 
 import io.leme.bench.body.WidgetConfigurations;
-import io.leme.bench.http.BlockingResponse;
+import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
@@ -9,12 +9,11 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Server-side applies of the whole configuration of custom objects, with one field changed.
-public final class CustomApplies implements WriteLoad {
+final class CustomApplies implements WriteLoad {
     private static final String DEFINITIONS =
             "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
     private static final String APPLY_PATCH = "application/apply-patch+yaml";
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
-    private static final Duration CHECK_INTERVAL = Duration.ofMillis(50);
 
     private final LoadSession session;
     private final int objects;
@@ -24,7 +23,7 @@ public final class CustomApplies implements WriteLoad {
     private final AtomicLong applies = new AtomicLong();
 
     /// The group is named after the namespace, so that runs don't share a definition.
-    public CustomApplies(LoadSession session, int objects) {
+    CustomApplies(LoadSession session, int objects) {
         String namespace = session.namespace().name();
         this.session = session;
         this.objects = objects;
@@ -40,12 +39,13 @@ public final class CustomApplies implements WriteLoad {
     }
 
     /// Creates the definition and the objects.
-    public void start(GoClient client) throws IOException, InterruptedException {
+    void start(HttpConnections client) throws IOException, InterruptedException {
         var _ =
                 session.connections()
                         .call(OutgoingRequest.post(DEFINITIONS, widgets.definition()))
                         .await(201);
-        awaitStatus(collection, 200);
+        // A new resource answers 429 while its cache is filled.
+        session.connections().awaitStatus(OutgoingRequest.get(collection), MAX_WAIT, 200, 404, 429);
         client.require("first applies", objects, _ -> next());
     }
 
@@ -75,25 +75,10 @@ public final class CustomApplies implements WriteLoad {
         String definition = DEFINITIONS + "/" + WidgetConfigurations.PLURAL + "." + group;
         try {
             var _ = session.connections().call(OutgoingRequest.delete(definition)).await(200, 404);
-            awaitStatus(definition, 404);
+            session.connections()
+                    .awaitStatus(OutgoingRequest.get(definition), MAX_WAIT, 404, 200, 429);
         } catch (IOException e) {
-            session.problems().accept(definition + " was not deleted: " + e.getMessage());
-        }
-    }
-
-    private void awaitStatus(String path, int status) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
-        while (true) {
-            BlockingResponse response = session.connections().call(OutgoingRequest.get(path));
-            // A new resource answers 429 while its cache is filled.
-            var _ = response.await(200, 404, 429);
-            if (response.status() == status) {
-                return;
-            }
-            if (System.nanoTime() - deadline > 0) {
-                throw new IOException(path + " still answers " + response.status());
-            }
-            Thread.sleep(CHECK_INTERVAL);
+            session.results().addProblem(definition + " was not deleted: " + e.getMessage());
         }
     }
 }

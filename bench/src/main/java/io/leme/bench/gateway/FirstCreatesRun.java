@@ -1,34 +1,23 @@
 package io.leme.bench.gateway;
 
 import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Phases;
+import io.leme.bench.cluster.ApiServer;
+import io.leme.bench.cluster.ServerSource;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.report.ResultCollector;
 import io.leme.bench.report.Results;
 import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /// Runs the scenarios `first-small` and `first-large`: the start of a server, and the first pods
 /// that are created in it. Each measurement has a new server, and only one server runs at a time.
 ///
 /// A server that the run does not start is measured in the first round only.
-public final class FirstCreatesRun {
-    private final GatewayPlan plan;
-    private final WriteSizes sizes;
-    private final Duration idle;
-    private final Consumer<String> progress;
-    private final SampleCollector results = new SampleCollector();
-
-    /// @param idle time between the start of a server and its creates
-    /// @param progress receives a message before each step
-    public FirstCreatesRun(
-            GatewayPlan plan, WriteSizes sizes, Duration idle, Consumer<String> progress) {
-        this.idle = idle;
-        this.plan = plan;
-        this.sizes = sizes;
-        this.progress = progress;
-    }
+///
+/// @param idle time between the start of a server and its creates
+public record FirstCreatesRun(
+        GatewayPlan plan, WriteSizes sizes, Duration idle, ResultCollector results) {
 
     /// @param machine description above the results
     /// @throws IOException if a server can't be started or reached
@@ -38,9 +27,9 @@ public final class FirstCreatesRun {
         }
         for (int round = 1; round <= plan.times().rounds(); round++) {
             for (GatewayScenario scenario : plan.scenarios(GatewayScenario.Group.FIRST_CREATES)) {
-                progress.accept("%s: round %d".formatted(scenario.title(), round));
+                results.report("%s: round %d".formatted(scenario.title(), round));
                 for (ServerSource source : plan.servers()) {
-                    if (round == 1 || source.startsServer()) {
+                    if (round == 1 || !(source instanceof ServerSource.Running)) {
                         measure(scenario, round, source);
                     }
                 }
@@ -52,13 +41,12 @@ public final class FirstCreatesRun {
     /// Sends creates to a server that does nothing, because the driver would otherwise compile
     /// during the first measurement, on the processors of the server.
     private void warmUpDriver() throws IOException, InterruptedException {
-        progress.accept("warm-up of the driver");
+        results.report("warm-up of the driver");
         try (ApiServer ceiling = ApiCeiling.start(plan.client().protocol(), plan.directory());
                 LoadSession session = open(ceiling);
-                var client = new GoClient(session.connector(), plan.client())) {
+                var client = session.openWithGzip(plan.client())) {
             var pods = DeploymentPods.prepare(session.namespace(), 1, ReplicaSetPods.LARGE_BYTES);
-            var phases = new Phases(Duration.ZERO, plan.times().warmUp());
-            var _ = client.load(pods::create).drive(phases, () -> {}, () -> {});
+            var _ = client.load(pods::create).drive(plan.times().warmUp());
         }
     }
 
@@ -66,7 +54,7 @@ public final class FirstCreatesRun {
             throws IOException, InterruptedException {
         try (var closer = new Closer()) {
             ApiServer server = closer.add(source.open());
-            results.add(server, "start", round, server.startFigures());
+            results.addFigures("start", server.endpoint().name(), round, server.startFigures());
             Thread.sleep(idle);
             LoadSession session = closer.add(open(server));
             DeploymentPods pods =
@@ -77,19 +65,18 @@ public final class FirstCreatesRun {
                                     ReplicaSetPods.SMALL_BYTES)
                             : DeploymentPods.prepare(
                                     session.namespace(), sizes.largePods(), sizes.largePodBytes());
-            GoClient client = closer.add(new GoClient(session.connector(), plan.client()));
-            closer.add("pods", () -> pods.cleanUp(session, client));
-            var meter = new GatewayMeter(server);
-            meter.start();
-            Measurement measured = client.send(pods.count(), pods::create);
-            meter.stop();
-            results.add(server, scenario.title(), round, meter.figures(measured), measured);
+            HttpConnections client = closer.add(session.openWithGzip(plan.client()));
+            closer.add("pods", () -> session.cleanUp(client.load(pods::delete), pods.count()));
+            session.measure(
+                    scenario.title(),
+                    round,
+                    client.load(pods::create).times(pods.count())::measure);
         }
     }
 
     /// With one connection, so that the server does little before the creates.
     private LoadSession open(ApiServer server) throws IOException, InterruptedException {
         var client = new GatewayPlan.Client(plan.client().protocol(), 1, 1);
-        return LoadSession.open(server, client, results::addProblem);
+        return LoadSession.open(server, client, results);
     }
 }

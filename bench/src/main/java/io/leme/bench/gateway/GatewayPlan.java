@@ -1,14 +1,17 @@
 package io.leme.bench.gateway;
 
+import io.leme.bench.cluster.ServerSource;
+import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.HttpConnector;
 import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.load.Phases;
+import io.leme.bench.report.ResultCollector;
 import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Scenarios, servers, sizes and times of a run of `leme bench gateway`.
 ///
@@ -27,12 +30,16 @@ public record GatewayPlan(
     public record Client(HttpProtocol protocol, int connections, int streams) {
         public Client {
             if (connections < 1 || streams < 1) {
-                throw new IllegalArgumentException("at least one connection, with one request");
+                throw new IllegalArgumentException("--connections and --streams must be positive");
             }
             if (protocol == HttpProtocol.HTTP_1_1 && streams > 1) {
                 throw new IllegalArgumentException(
                         "a connection of HTTP/1.1 has one request in flight, not " + streams);
             }
+        }
+
+        HttpConnections open(HttpConnector connector) throws IOException, InterruptedException {
+            return connector.open(connections, streams).reconnecting(connector);
         }
     }
 
@@ -42,7 +49,8 @@ public record GatewayPlan(
     public record Sizes(int pods, int watchers, double watchedWrites) {
         public Sizes {
             if (pods < 1 || watchers < 1 || !(watchedWrites > 0)) {
-                throw new IllegalArgumentException("at least one of each");
+                throw new IllegalArgumentException(
+                        "--pods, --watchers and --watched-writes must be positive");
             }
         }
     }
@@ -88,11 +96,11 @@ public record GatewayPlan(
     /// Opens all servers, and a session with each.
     ///
     /// @param closer ends them
-    public List<LoadSession> openSessions(Closer closer, Consumer<String> problems)
+    List<LoadSession> openSessions(Closer closer, ResultCollector results)
             throws IOException, InterruptedException {
         List<LoadSession> sessions = new ArrayList<>();
         for (ServerSource source : servers) {
-            sessions.add(closer.add(LoadSession.open(closer.add(source.open()), client, problems)));
+            sessions.add(closer.add(LoadSession.open(closer.add(source.open()), client, results)));
         }
         return sessions;
     }

@@ -1,41 +1,36 @@
 package io.leme.bench.gateway;
 
+import io.leme.bench.cluster.ApiServer;
+import io.leme.bench.cluster.LocalApiServer;
+import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.http.HttpConnections;
+import io.leme.bench.http.HttpLoad;
+import io.leme.bench.http.OutgoingRequest;
+import io.leme.bench.load.FixedCountRun;
 import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Phases;
+import io.leme.bench.load.Meter;
 import io.leme.bench.report.Figure;
+import io.leme.bench.report.ResultCollector;
 import io.leme.bench.report.Results;
 import io.leme.common.lifecycle.Closer;
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
-import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /// Runs the scenarios with small objects, one after the other, on the same servers.
-public final class GatewayRun {
+public record GatewayRun(GatewayPlan plan, ResultCollector results) {
     private static final double MEBIBYTE = 1 << 20;
     private static final double MEGABYTE = 1e6;
 
     /// One client that lists without pause.
     private static final int LISTERS = 1;
 
-    private final GatewayPlan plan;
-    private final Consumer<String> progress;
-    private final SampleCollector results = new SampleCollector();
-
-    /// @param progress receives a message before each step
-    public GatewayRun(GatewayPlan plan, Consumer<String> progress) {
-        this.plan = plan;
-        this.progress = progress;
-    }
-
     /// @param machine description above the results
     /// @throws IOException if a server can't be started or reached
     public Results run(String machine) throws IOException, InterruptedException {
         try (var closer = new Closer()) {
-            measureAll(plan.openSessions(closer, results::addProblem));
+            measureAll(plan.openSessions(closer, results));
         }
         return results.results(machine);
     }
@@ -58,9 +53,7 @@ public final class GatewayRun {
     private void measure(LoadSession session, GatewayScenario scenario, int round)
             throws IOException, InterruptedException {
         if (scenario != GatewayScenario.CREATE) {
-            progress.accept(
-                    "%s: round %d of %s"
-                            .formatted(scenario.title(), round, session.server().name()));
+            results.report("%s: round %d of %s".formatted(scenario.title(), round, session.name()));
         }
         switch (scenario) {
             case COLD, FIRST_SMALL, FIRST_LARGE, CREATE, PATCH, APPLY -> {}
@@ -75,36 +68,39 @@ public final class GatewayRun {
 
     /// Renews leases, which use all code of a request, so that the JVMs compile it.
     private void warmUp(LoadSession session) throws InterruptedException {
-        if (plan.times().warmUp().isZero()) {
-            return;
+        if (plan.times().warmUp().isPositive()) {
+            results.report("warm-up");
+            results.addFailures(
+                    "warm-up", session.load(session.leases()).drive(plan.times().warmUp()));
         }
-        progress.accept("warm-up");
-        var phases = new Phases(Duration.ZERO, plan.times().warmUp());
-        results.addFailures(
-                "warm-up", session.load(session.leases()).drive(phases, () -> {}, () -> {}));
     }
 
     private void create(LoadSession session) throws InterruptedException {
-        progress.accept("create: %,d pods".formatted(plan.sizes().pods()));
-        var meter = new GatewayMeter(session.server());
-        meter.start();
-        HttpLoad load = session.load(session.pods().creating());
-        Measurement measured = new FixedCountRun(load, plan.sizes().pods()).run();
-        meter.stop();
+        results.report("create: %,d pods".formatted(plan.sizes().pods()));
+        FixedCountRun creates = session.load(session.pods().creating()).times(plan.sizes().pods());
         if (plan.scenarios().contains(GatewayScenario.CREATE)) {
-            add(session, GatewayScenario.CREATE, 1, meter.figures(measured), measured);
+            session.measure(GatewayScenario.CREATE.title(), 1, creates::measure);
         } else {
-            results.addFailures("create", measured);
+            results.addFailures("create", creates.measure(Meter.NONE));
         }
     }
 
-    private void memory(LoadSession session) throws IOException, InterruptedException {
-        Map<Figure, Double> figures = new GatewayMeter(session.server()).memory();
-        long live = session.server().liveHeapBytes();
+    /// The memory of the store is that of its largest member.
+    private void memory(LoadSession session) {
+        ApiServer server = session.server();
+        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+        server.residentBytes()
+                .findFirst()
+                .ifPresent(bytes -> figures.put(Figure.GATEWAY_MEMORY, bytes / MEBIBYTE));
+        server.residentBytes()
+                .skip(1)
+                .max()
+                .ifPresent(bytes -> figures.put(Figure.STORE_MEMORY, bytes / MEBIBYTE));
+        long live = server instanceof LocalApiServer local ? local.liveHeapBytes() : -1;
         if (live >= 0) {
             figures.put(Figure.HEAP, live / MEBIBYTE);
         }
-        results.add(session.server(), GatewayScenario.MEMORY.title(), 1, figures);
+        results.addFigures(GatewayScenario.MEMORY.title(), session.name(), 1, figures);
     }
 
     private void drive(
@@ -114,54 +110,34 @@ public final class GatewayRun {
             HttpLoad.RequestSource requests)
             throws InterruptedException {
         HttpLoad load = session.load(requests);
-        var meter = new GatewayMeter(session.server());
-        Measurement measured = load.drive(plan.times().phases(), meter::start, meter::stop);
-        add(session, scenario, round, meter.figures(measured), measured);
+        session.measure(scenario.title(), round, meter -> load.drive(plan.times().phases(), meter));
     }
 
     private void list(LoadSession session, int round) throws IOException, InterruptedException {
         try (HttpConnections lister = session.connector().open(LISTERS, 1)) {
             String pods = session.namespace().pods();
-            HttpLoad load = HttpLoad.of(lister, HttpMethod.GET, number -> pods);
-            var meter = new GatewayMeter(session.server());
+            HttpLoad load = lister.load(_ -> OutgoingRequest.get(pods));
+            var meter = new ResourceMeter(session.server());
             long[] bytes = new long[2];
-            Measurement measured =
-                    load.drive(
-                            plan.times().phases(),
-                            () -> {
-                                bytes[0] = load.receivedBytes();
-                                meter.start();
-                            },
-                            () -> {
-                                bytes[1] = load.receivedBytes();
-                                meter.stop();
-                            });
-            Map<Figure, Double> figures = meter.figures(measured);
+            Meter counting =
+                    meter.with(
+                            () -> bytes[0] = load.receivedBytes(),
+                            () -> bytes[1] = load.receivedBytes());
+            Measurement measured = load.drive(plan.times().phases(), counting);
+            Map<Figure, Double> figures = meter.figures(measured.operations());
             figures.put(Figure.BYTES, (bytes[1] - bytes[0]) / MEGABYTE / measured.seconds());
-            add(session, GatewayScenario.LIST, round, figures, measured);
+            session.addSample(GatewayScenario.LIST.title(), round, measured, figures);
         }
     }
 
     private void watch(LoadSession session, int round) throws IOException, InterruptedException {
-        var meter = new GatewayMeter(session.server());
-        try (NamespaceWatchers watchers =
-                NamespaceWatchers.open(session, plan.sizes().watchers())) {
-            Measurement measured =
-                    watchers.run(
-                            plan.sizes().watchedWrites(),
-                            plan.times().phases(),
-                            meter::start,
-                            meter::stop);
-            add(session, GatewayScenario.WATCH, round, meter.figures(measured), measured);
+        try (var watchers = NamespaceWatchers.open(session, plan.sizes().watchers())) {
+            session.measure(
+                    GatewayScenario.WATCH.title(),
+                    round,
+                    meter ->
+                            watchers.run(
+                                    plan.sizes().watchedWrites(), plan.times().phases(), meter));
         }
-    }
-
-    private void add(
-            LoadSession session,
-            GatewayScenario scenario,
-            int round,
-            Map<Figure, Double> figures,
-            Measurement measured) {
-        results.add(session.server(), scenario.title(), round, figures, measured);
     }
 }

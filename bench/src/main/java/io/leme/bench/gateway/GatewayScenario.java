@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Scenarios of `leme bench gateway`, by their names on the command line.
+/// The scenarios of `leme bench gateway`.
 public enum GatewayScenario {
     /// Measures the first two minutes after the start.
     COLD(Group.COLD),

@@ -1,13 +1,16 @@
 package io.leme.bench.gateway;
 
 import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.body.RequestBodies;
+import io.leme.bench.cluster.ExternalApiServer;
 import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.HttpConnector;
+import io.leme.bench.http.HttpLoad;
 import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.load.Load;
-import io.netty.handler.codec.http.HttpMethod;
+import io.leme.bench.report.ResultCollector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,7 @@ import java.util.Optional;
 /// hundred calls.
 ///
 /// What it creates stays in the server.
-public final class GatewayTraining {
+public record GatewayTraining(LoadSession session, HttpConnections client, int divisor) {
     private static final GatewayPlan.Client GO = new GatewayPlan.Client(HttpProtocol.HTTP_2, 8, 2);
 
     private static final int SMALL_PODS = 600;
@@ -39,24 +42,19 @@ public final class GatewayTraining {
     private static final String DISCOVERY =
             "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
 
-    private final LoadSession session;
-    private final GoClient client;
-    private final int divisor;
-
-    private GatewayTraining(LoadSession session, GoClient client, int divisor) {
-        this.session = session;
-        this.client = client;
-        this.divisor = divisor;
-    }
-
     /// @param divisor of all counts; 1 for the whole training
-    /// @throws IOException if a request fails, or a watcher misses an event
+    /// @throws IllegalStateException if a request fails
+    /// @throws IOException if a watcher misses an event
     public static void run(ApiEndpoint endpoint, int divisor)
             throws IOException, InterruptedException {
-        LoadSession session = LoadSession.open(new RunningServer(endpoint, List.of()), GO, _ -> {});
+        LoadSession session =
+                LoadSession.open(
+                        ExternalApiServer.running(endpoint, List.of()),
+                        GO,
+                        new ResultCollector(_ -> {}));
         // The session itself would delete its objects when it is closed.
         try (var _ = session.connections();
-                var client = new GoClient(session.connector(), GO)) {
+                var client = session.openWithGzip(GO)) {
             new GatewayTraining(session, client, divisor).sendAll();
         }
     }
@@ -78,9 +76,7 @@ public final class GatewayTraining {
         var applies = new CustomApplies(session, count(CUSTOM_OBJECTS));
         applies.start(client);
         client.require("applies", count(REQUESTS), _ -> applies.next());
-        var leases =
-                new ProtobufLeaseRenewals(
-                        session.namespace().leases(), session.connections().slots());
+        var leases = new LeaseRenewals(session.namespace(), 1, true);
         require("renewals of leases", session.load(leases));
         sendJson();
         client.require("lists", count(LISTS), this::list);
@@ -100,7 +96,8 @@ public final class GatewayTraining {
         try (var patches = StatusPatches.start(session, client, pods, PROTOBUF_WATCHERS);
                 HttpConnections jsonWatcher = session.connector().open(1, 1)) {
             String watch = session.namespace().pods() + "?watch=true";
-            HttpLoad.of(jsonWatcher, HttpMethod.GET, _ -> watch)
+            jsonWatcher
+                    .load(_ -> OutgoingRequest.get(watch))
                     .start(0, 0, Load.Done.of(() -> {}, _ -> {}));
             client.require("status patches", count(STATUS_PATCHES), _ -> patches.next());
             Optional<String> failure = patches.awaitEffects(count(STATUS_PATCHES));
@@ -139,8 +136,8 @@ public final class GatewayTraining {
         return number % 2 == 0 ? OutgoingRequest.get(path) : OutgoingRequest.protobufGet(path);
     }
 
-    private void require(String what, HttpLoad load) throws IOException, InterruptedException {
-        new FixedCountRun(load, count(REQUESTS)).require(what);
+    private void require(String what, HttpLoad load) throws InterruptedException {
+        load.times(count(REQUESTS)).require(what);
     }
 
     private int count(int whole) {

@@ -1,49 +1,62 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.ResponseHandler;
+import io.leme.bench.body.ProtobufBodies;
+import io.leme.bench.body.RequestBodies;
+import io.leme.bench.http.HttpLoad;
+import io.leme.bench.http.MessageScanner;
+import io.leme.bench.http.OutgoingRequest;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/// Renews node leases as kubelets do: each renewal contains the resource version of the last
-/// response.
-///
+/// Renews node leases as kubelets do: each renewal has the resource version of the last response.
 /// Each lease belongs to one slot, so that its renewals don't overlap.
-public final class LeaseRenewals implements HttpLoad.RequestSource {
-    private static final int LEASES_PER_SLOT = 16;
+final class LeaseRenewals implements HttpLoad.RequestSource {
     private static final int READ_BYTES = 2048;
+    private static final String VERSION_FIELD = "\"resourceVersion\":\"";
 
     private final String path;
     private final int slots;
+    private final int leasesPerSlot;
+    private final boolean protobuf;
     private final AtomicReferenceArray<String> versions;
 
-    /// @param path of the leases
-    public LeaseRenewals(String path, int slots) {
-        this.path = path;
-        this.slots = slots;
-        this.versions = new AtomicReferenceArray<>(slots * LEASES_PER_SLOT);
+    LeaseRenewals(BenchNamespace namespace, int leasesPerSlot, boolean protobuf) {
+        this.path = namespace.leases();
+        this.slots = namespace.connections().slots();
+        this.leasesPerSlot = leasesPerSlot;
+        this.protobuf = protobuf;
+        this.versions = new AtomicReferenceArray<>(slots * leasesPerSlot);
     }
 
     @Override
-    public void send(HttpConnections connections, int slot, long number, ResponseHandler handler) {
+    public OutgoingRequest request(int slot, long number) {
         int lease = lease(slot, number);
-        String version = versions.get(lease);
-        if (version == null) {
-            byte[] body = RequestBodies.lease(lease, "", Instant.now());
-            connections.send(slot, HttpMethod.POST, path, body, handler);
-        } else {
-            byte[] body = RequestBodies.lease(lease, version, Instant.now());
-            String renewed = path + "/" + RequestBodies.leaseName(lease);
-            connections.send(slot, HttpMethod.PUT, renewed, body, handler);
-        }
+        String version = Objects.requireNonNullElse(versions.get(lease), "");
+        HttpMethod method = version.isEmpty() ? HttpMethod.POST : HttpMethod.PUT;
+        String target = version.isEmpty() ? path : path + "/" + RequestBodies.leaseName(lease);
+        byte[] json = RequestBodies.lease(lease, version, Instant.now());
+        return protobuf
+                ? OutgoingRequest.protobuf(
+                        method, target, ProtobufBodies.of(new String(json, StandardCharsets.UTF_8)))
+                : OutgoingRequest.of(method, target, json);
     }
 
     @Override
     public void read(int slot, long number, String response) {
-        String version = ResourceVersionParser.first(response);
-        if (!version.isEmpty()) {
-            versions.set(lease(slot, number), version);
+        int lease = lease(slot, number);
+        if (protobuf) {
+            MessageScanner.ofObject(head -> versions.set(lease, head.version()))
+                    .read(Unpooled.copiedBuffer(response, StandardCharsets.ISO_8859_1));
+            return;
+        }
+        int field = response.indexOf(VERSION_FIELD);
+        if (field >= 0) {
+            int start = field + VERSION_FIELD.length();
+            versions.set(lease, response.substring(start, response.indexOf('"', start)));
         }
     }
 
@@ -53,6 +66,6 @@ public final class LeaseRenewals implements HttpLoad.RequestSource {
     }
 
     private int lease(int slot, long number) {
-        return (int) (number / slots % LEASES_PER_SLOT) * slots + slot;
+        return (int) (number / slots % leasesPerSlot) * slots + slot;
     }
 }

@@ -1,11 +1,14 @@
 package io.leme.bench.gateway;
 
+import io.leme.bench.body.RequestBodies;
+import io.leme.bench.http.HttpLoad;
+import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Requests for the pods of one namespace. Pods are numbered in the order of their creation, across
 /// all loads.
-public final class PodRequests {
+final class PodRequests {
     /// Prime, so that consecutive requests are for pods that are far apart in the key space.
     private static final long STRIDE = 7919;
 
@@ -14,7 +17,7 @@ public final class PodRequests {
     private final AtomicLong generations = new AtomicLong();
 
     /// @param path of the pods
-    public PodRequests(String path) {
+    PodRequests(String path) {
         this.path = path;
     }
 
@@ -31,36 +34,31 @@ public final class PodRequests {
     }
 
     /// Each request creates the next pod.
-    public HttpLoad.RequestSource creating() {
-        return (connections, slot, number, handler) -> {
-            byte[] pod = RequestBodies.pod(created.getAndIncrement(), 0);
-            connections.send(slot, HttpMethod.POST, path, pod, handler);
-        };
+    HttpLoad.RequestSource creating() {
+        return (_, _) ->
+                OutgoingRequest.of(
+                        HttpMethod.POST, path, RequestBodies.pod(created.getAndIncrement(), 0));
     }
 
     /// Reads the pods that exist when this method is called.
-    public HttpLoad.RequestSource reading() {
+    HttpLoad.RequestSource reading() {
         long count = existing();
-        return (connections, slot, number, handler) ->
-                connections.send(slot, HttpMethod.GET, path(number * STRIDE % count), handler);
+        return (_, number) -> OutgoingRequest.get(path(number * STRIDE % count));
     }
 
     /// Replaces the pods that exist when this method is called.
-    public HttpLoad.RequestSource updating() {
+    HttpLoad.RequestSource updating() {
         long count = existing();
-        return (connections, slot, number, handler) -> {
+        return (_, number) -> {
             long pod = number * STRIDE % count;
             byte[] body = RequestBodies.pod(pod, generations.incrementAndGet());
-            connections.send(slot, HttpMethod.PUT, path(pod), body, handler);
+            return OutgoingRequest.of(HttpMethod.PUT, path(pod), body);
         };
     }
 
-    /// Deletes the pod with the number of the request, without waiting for its node.
-    HttpLoad.RequestSource deleting() {
-        return (connections, slot, number, handler) -> {
-            String pod = path(number) + "?gracePeriodSeconds=0";
-            connections.send(slot, HttpMethod.DELETE, pod, handler);
-        };
+    /// Does not wait for the pod's node.
+    OutgoingRequest delete(long pod) {
+        return OutgoingRequest.delete(path(pod) + "?gracePeriodSeconds=0");
     }
 
     private String path(long pod) {

@@ -14,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 
 /// Watchers of one collection, each on a connection of its own, that open their watches again when
 /// the server ends them.
-public final class ProtobufWatchers implements AutoCloseable {
+final class ProtobufWatchers implements AutoCloseable {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(10);
 
@@ -30,7 +30,7 @@ public final class ProtobufWatchers implements AutoCloseable {
     /// @param collection the path of the objects
     /// @param version after which the watches start
     /// @param count may be 0
-    public static ProtobufWatchers open(
+    static ProtobufWatchers open(
             HttpConnector connector, String collection, long version, int count)
             throws IOException, InterruptedException {
         var watchers = new ProtobufWatchers(connector);
@@ -79,7 +79,7 @@ public final class ProtobufWatchers implements AutoCloseable {
     }
 
     /// How often the server has ended a watch.
-    public long ends() {
+    long ends() {
         return watches.stream().mapToLong(ResumingWatch::ends).sum();
     }
 
@@ -87,8 +87,7 @@ public final class ProtobufWatchers implements AutoCloseable {
     ///
     /// @param maxStall how long watchers that are behind may go without an event
     /// @return why one of them has not, if so
-    public Optional<String> awaitChanges(long count, Duration maxStall)
-            throws InterruptedException {
+    Optional<String> awaitChanges(long count, Duration maxStall) throws InterruptedException {
         long missing = Long.MAX_VALUE;
         long deadline = 0;
         while (true) {

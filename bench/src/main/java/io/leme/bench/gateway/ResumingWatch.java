@@ -1,7 +1,10 @@
 package io.leme.bench.gateway;
 
+import io.leme.bench.http.MessageScanner;
+import io.leme.bench.http.ObjectHead;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.http.ResponseHandler;
+import io.leme.bench.http.ScanningHandler;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// It fails for good where an informer would have to list again, and would thus miss events.
 ///
 /// Threads: one writes at a time, the event loop of the current request; any may read.
-final class ResumingWatch implements ProtobufEventParser.Listener {
+final class ResumingWatch {
     /// An informer asks for five to ten minutes. A watch that ends for this reason would be
     /// counted.
     private static final Duration TIMEOUT = Duration.ofDays(1);
@@ -44,11 +47,13 @@ final class ResumingWatch implements ProtobufEventParser.Listener {
     /// @param orderly completed when the response has ended: with false if its connection or its
     ///   stream was broken off
     ResponseHandler response(CompletableFuture<Boolean> orderly) {
-        var parser = new ProtobufEventParser(this);
-        return new ResponseHandler() {
+        return new ScanningHandler(MessageScanner.ofWatch(this::accept)) {
             @Override
             public void part(ByteBuf piece) {
-                parser.read(piece);
+                super.part(piece);
+                if (scanner().isMalformed()) {
+                    error("an event can't be read");
+                }
             }
 
             @Override
@@ -68,9 +73,13 @@ final class ResumingWatch implements ProtobufEventParser.Listener {
         };
     }
 
-    @Override
-    public void event(String type, long resourceVersion) {
-        if (!type.equals("BOOKMARK")) {
+    private void accept(ObjectHead event) {
+        if (event.eventType().equals("ERROR") || event.version().isEmpty()) {
+            error(event.eventType() + ": " + event.name());
+            return;
+        }
+        long resourceVersion = Long.parseLong(event.version());
+        if (!event.eventType().equals("BOOKMARK")) {
             if (resourceVersion <= version) {
                 error("version " + resourceVersion + " came after " + version);
             }
@@ -79,8 +88,7 @@ final class ResumingWatch implements ProtobufEventParser.Listener {
         version = resourceVersion;
     }
 
-    @Override
-    public void error(String text) {
+    void error(String text) {
         if (failure.isEmpty()) {
             failure = Optional.of(text);
         }

@@ -1,6 +1,7 @@
 package io.leme.bench.gateway;
 
 import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.report.Figure;
 import java.io.IOException;
@@ -10,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Strategic merge patches of one condition in the status of running pods, and their watchers.
-public final class StatusPatches implements WriteLoad, AutoCloseable {
+final class StatusPatches implements WriteLoad, AutoCloseable {
     /// Prime, so that consecutive patches are for pods that are far apart in the key space.
     private static final long STRIDE = 7919;
 
@@ -28,15 +29,13 @@ public final class StatusPatches implements WriteLoad, AutoCloseable {
     }
 
     /// Creates the pods, reports them as running, and opens the watches.
-    public static StatusPatches start(
-            LoadSession session, GoClient client, DeploymentPods pods, int watchers)
+    static StatusPatches start(
+            LoadSession session, HttpConnections client, DeploymentPods pods, int watchers)
             throws IOException, InterruptedException {
         client.require("creates of pods", pods.count(), pods::create);
         client.require("first statuses of pods", pods.count(), pods::reportRunning);
         String collection = session.namespace().pods();
-        String page =
-                session.connections().call(OutgoingRequest.get(collection + "?limit=1")).await(200);
-        long version = Long.parseLong(ResourceVersionParser.first(page));
+        long version = session.version(collection);
         return new StatusPatches(
                 pods, ProtobufWatchers.open(session.connector(), collection, version, watchers));
     }

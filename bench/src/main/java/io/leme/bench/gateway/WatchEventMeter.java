@@ -1,5 +1,6 @@
 package io.leme.bench.gateway;
 
+import io.leme.bench.body.RequestBodies;
 import io.leme.bench.http.ResponseHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -5,8 +5,8 @@ import io.leme.bench.report.Figure;
 import java.util.Map;
 import java.util.Optional;
 
-/// Writes that each change an existing object, without end.
-public interface WriteLoad {
+/// An endless sequence of updates of existing objects.
+interface WriteLoad {
     /// The next write. Any thread may call it.
     OutgoingRequest next();
 

@@ -2,7 +2,7 @@ package io.leme.bench.gateway;
 
 import io.leme.bench.body.ReplicaSetPods;
 
-/// The sizes of the scenarios of this package.
+/// The sizes of the scenarios `first-small`, `first-large`, `patch` and `apply`.
 ///
 /// @param smallPods created by `first-small`
 /// @param largePods created by `first-large`, and patched by `patch`
@@ -17,15 +17,16 @@ public record WriteSizes(
     public WriteSizes {
         if (smallPods < 1 || largePods < 1 || customObjects < 1) {
             throw new IllegalArgumentException(
-                    "--small-pods, --large-pods and --custom-objects are at least 1");
+                    "--small-pods, --large-pods and --custom-objects must be at least 1");
         }
         if (largePodBytes < ReplicaSetPods.MIN_BYTES || largePodBytes > MAX_POD_BYTES) {
             throw new IllegalArgumentException(
-                    "--pod-bytes is from %d to %d, not %d"
+                    "--pod-bytes must be from %d to %d, not %d"
                             .formatted(ReplicaSetPods.MIN_BYTES, MAX_POD_BYTES, largePodBytes));
         }
         if (watchers < 0) {
-            throw new IllegalArgumentException("--patch-watchers is at least 0, not " + watchers);
+            throw new IllegalArgumentException(
+                    "--patch-watchers must be at least 0, not " + watchers);
         }
     }
 }

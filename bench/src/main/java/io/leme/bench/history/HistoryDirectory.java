@@ -1,12 +1,9 @@
 package io.leme.bench.history;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.cluster.LocalGateway;
+import io.leme.bench.cluster.LocalApiServer;
 import io.leme.bench.gateway.BenchNamespace;
 import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.KubeconfigFile;
 import io.leme.client.LemeClient;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
@@ -49,16 +46,9 @@ public record HistoryDirectory(Path root, List<String> javaOptions) {
     }
 
     /// The controllers are off, because they would delete pods whose nodes don't exist.
-    LocalGateway start() throws IOException, InterruptedException {
-        // Its appearance tells that the server is ready.
-        Files.deleteIfExists(root.resolve("up/kubeconfig"));
-        return LocalGateway.startWithStore(
-                root, javaOptions, "--history-retention=3650d", "--controllers=");
-    }
-
-    static HttpConnections connect(LocalGateway server) throws IOException, InterruptedException {
-        return new HttpConnector(KubeconfigFile.read(server.kubeconfig()), HttpProtocol.HTTP_2)
-                .open(1, 1);
+    LocalApiServer start() throws IOException, InterruptedException {
+        return LocalApiServer.upIn(
+                root.resolve("up"), javaOptions, "--history-retention=3650d", "--controllers=");
     }
 
     Path store() {
@@ -68,8 +58,8 @@ public record HistoryDirectory(Path root, List<String> javaOptions) {
     private List<PodTemplate> templates(HistoryPlan plan) throws IOException, InterruptedException {
         List<PodTemplate> templates = new ArrayList<>();
         int deployments = Math.ceilDiv(plan.pods(), PODS_PER_DEPLOYMENT);
-        try (LocalGateway server = start();
-                HttpConnections api = connect(server)) {
+        try (LocalApiServer server = start();
+                HttpConnections api = server.endpoint().connect()) {
             while (templates.size() < deployments) {
                 BenchNamespace namespace = BenchNamespace.create(api);
                 for (int i = 0;

@@ -1,8 +1,7 @@
 package io.leme.bench.history;
 
 import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.cluster.LocalGateway;
-import io.leme.bench.cluster.ProcessUsage;
+import io.leme.bench.cluster.LocalApiServer;
 import io.leme.bench.http.HttpConnections;
 import io.leme.bench.report.Spread;
 import java.io.IOException;
@@ -37,8 +36,8 @@ public record HistoryRun(int warmUpRounds, int rounds) {
         double[] present = new double[rounds];
         double[] past = new double[rounds];
         double[] log = new double[rounds];
-        try (LocalGateway server = directory.start();
-                HttpConnections api = HistoryDirectory.connect(server)) {
+        try (LocalApiServer server = directory.start();
+                HttpConnections api = server.endpoint().connect()) {
             var reads = new HistoryReads(api, history.plan().pods());
             for (int round = -warmUpRounds; round < rounds; round++) {
                 // The first round that counts overwrites those of the warm-up.
@@ -52,7 +51,7 @@ public record HistoryRun(int warmUpRounds, int rounds) {
                                 history.lastingPods()
                                         .get(Math.floorMod(round, history.lastingPods().size())));
             }
-            long resident = ProcessUsage.of(server.processId()).residentBytes();
+            long resident = server.largestResidentBytes();
             return new Costs(
                     DataDirectory.bytes(directory.store()),
                     resident,

@@ -2,7 +2,7 @@ package io.leme.bench.history;
 
 import java.util.List;
 
-/// What a [HistoryWriter] has written. It is kept beside the data, for later runs.
+/// Describes a generated history. It is stored with the data, so that later runs can reuse it.
 ///
 /// @param firstRevision the first at which all pods exist
 /// @param historyBytes as `--history-retention` counts them

@@ -1,5 +1,5 @@
-/// `leme bench history`: writes a long history of pods into the store of a `leme up`, and measures
-/// what it takes on disk and in memory, and what reading the past costs beside reading the present.
+/// `leme bench history`: writes a long history of pods, measures its size on disk and in memory,
+/// and compares reads of the past with reads of the present.
 @NullMarked
 package io.leme.bench.history;
 

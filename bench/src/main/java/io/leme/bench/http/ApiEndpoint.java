@@ -1,30 +1,28 @@
 package io.leme.bench.http;
 
+import io.leme.common.pem.PemFile;
+import io.leme.common.tls.Identity;
+import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.kubeconfig.ClientKubeconfig;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 
 /// Address of an API server, and the credentials of a client.
 ///
 /// @param name of the cluster, in the kubeconfig
 /// @param url begins with `https`; its path precedes that of each request
-/// @param token bearer token
+/// @param authorization the value of that header; empty for none
 public record ApiEndpoint(
-        String name,
-        URI url,
-        ServerTrust trust,
-        Optional<Certificate> client,
-        Optional<String> token) {
+        String name, URI url, ServerTrust trust, Optional<Identity> client, String authorization) {
     private static final int DEFAULT_PORT = 443;
 
-    /// The requirements on the server's certificate.
-    ///
-    /// @param authorities PEM text of its issuers; empty for those of the platform
-    /// @param serverName in the certificate
-    /// @param insecure whether any certificate is accepted
-    public record ServerTrust(Optional<String> authorities, String serverName, boolean insecure) {}
-
-    /// PEM texts of a client certificate and its key.
-    public record Certificate(String chain, String key) {}
+    /// @param authorities absent if the server is not verified; an empty list for the system's
+    /// @param serverName expected in the certificate; empty for the host of the URL
+    public record ServerTrust(Optional<List<X509Certificate>> authorities, String serverName) {}
 
     public ApiEndpoint {
         if (!"https".equals(url.getScheme()) || url.getHost() == null) {
@@ -32,12 +30,56 @@ public record ApiEndpoint(
         }
     }
 
-    public ApiEndpoint named(String otherName) {
-        return new ApiEndpoint(otherName, url, trust, client, token);
+    /// Reads the current context of a kubeconfig.
+    public static ApiEndpoint read(Path kubeconfig) throws IOException {
+        try {
+            var config = ClientKubeconfig.read(List.of(kubeconfig), "");
+            for (String other : List.of("exec", "auth-provider", "username")) {
+                if (config.userHas(other)) {
+                    throw new IllegalArgumentException("use a certificate or token, not " + other);
+                }
+            }
+            var cluster = config.cluster();
+            var user = config.credentials(Optional.empty());
+            if (user.identity().get().isEmpty()
+                    && (config.userHas("client-key") || config.userHas("client-key-data"))) {
+                throw new IllegalArgumentException("a client key needs its certificate");
+            }
+            return new ApiEndpoint(
+                    config.clusterName(),
+                    URI.create(cluster.server().toString()),
+                    new ServerTrust(cluster.authorities(), cluster.serverName()),
+                    user.identity().get(),
+                    user.authorization().value());
+        } catch (ConfigFileException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException invalid) {
+            throw new IOException(kubeconfig + ": " + invalid.getMessage(), invalid);
+        }
     }
 
+    /// An endpoint without credentials.
+    public static ApiEndpoint anonymous(URI url, Path authority) throws IOException {
+        var trust = new ServerTrust(Optional.of(new PemFile(authority).certificates()), "");
+        return new ApiEndpoint(url.getHost(), url, trust, Optional.empty(), "");
+    }
+
+    public ApiEndpoint named(String otherName) {
+        return new ApiEndpoint(otherName, url, trust, client, authorization);
+    }
+
+    /// Opens one HTTP/2 connection.
+    public HttpConnections connect() throws IOException, InterruptedException {
+        return new HttpConnector(this, HttpProtocol.HTTP_2).open(1, 1);
+    }
+
+    /// Without the brackets of an IPv6 address.
     String host() {
-        return withoutBrackets(url.getHost());
+        return url.getHost().replace("[", "").replace("]", "");
+    }
+
+    String serverName() {
+        return trust.serverName().isEmpty() ? host() : trust.serverName();
     }
 
     int port() {
@@ -50,10 +92,5 @@ public record ApiEndpoint(
         return prefix.endsWith("/")
                 ? prefix.substring(0, prefix.length() - 1) + path
                 : prefix + path;
-    }
-
-    /// The host of a URL, which has brackets around IPv6 addresses.
-    static String withoutBrackets(String host) {
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.bench.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 /// Response that a thread waits for.
 public final class BlockingResponse implements ResponseHandler {
     private static final int TIMEOUT_SECONDS = 60;
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final StringBuilder body = new StringBuilder();
     private final CompletableFuture<Integer> code = new CompletableFuture<>();
@@ -48,8 +51,14 @@ public final class BlockingResponse implements ResponseHandler {
         }
     }
 
-    /// The status code, after [#await].
-    public int status() {
+    /// Like [#await], but parses the body.
+    public JsonNode json(int... codes) throws IOException, InterruptedException {
+        return JSON.readTree(await(codes));
+    }
+
+    /// Like [#await], but returns the status code.
+    public int status(int... codes) throws IOException, InterruptedException {
+        var _ = await(codes);
         return code.join();
     }
 }

@@ -72,9 +72,6 @@ final class Http1Sender extends SimpleChannelInboundHandler<HttpObject> implemen
                 .set(HttpHeaderNames.ACCEPT, request.accept())
                 .set(HttpHeaderNames.USER_AGENT, OutgoingRequest.USER_AGENT);
         moreHeaders.forEach(encoded.headers()::set);
-        endpoint.token()
-                .ifPresent(token ->
-                        encoded.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token));
         if (request.hasBody()) {
             encoded.headers()
                     .set(HttpHeaderNames.CONTENT_TYPE, request.contentType())

@@ -115,8 +115,6 @@ final class Http2Sender extends Http2EventAdapter implements RequestSender {
                         .set(HttpHeaderNames.ACCEPT, request.accept())
                         .set(HttpHeaderNames.USER_AGENT, OutgoingRequest.USER_AGENT);
         moreHeaders.forEach(headers::set);
-        endpoint.token()
-                .ifPresent(token -> headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token));
         if (request.hasBody()) {
             headers.set(HttpHeaderNames.CONTENT_TYPE, request.contentType())
                     .setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().length);

@@ -13,9 +13,12 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +34,7 @@ public final class HttpConnector {
 
     /// @throws IOException if a certificate or the key can't be used
     public HttpConnector(ApiEndpoint endpoint, HttpProtocol protocol) throws IOException {
-        this(endpoint, protocol, ClientTls.context(endpoint, protocol), Map.of());
+        this(endpoint, protocol, tlsContext(endpoint, protocol), Map.of());
     }
 
     private HttpConnector(
@@ -42,7 +45,35 @@ public final class HttpConnector {
         this.endpoint = endpoint;
         this.protocol = protocol;
         this.tls = tls;
-        this.headers = Map.copyOf(headers);
+        this.headers = new HashMap<>(headers);
+        if (!endpoint.authorization().isEmpty()) {
+            this.headers.put("authorization", endpoint.authorization());
+        }
+    }
+
+    private static SslContext tlsContext(ApiEndpoint endpoint, HttpProtocol protocol)
+            throws IOException {
+        var builder =
+                SslContextBuilder.forClient().applicationProtocolConfig(protocol.negotiation());
+        var authorities = endpoint.trust().authorities();
+        if (authorities.isEmpty()) {
+            builder.trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .endpointIdentificationAlgorithm(null);
+        } else if (!authorities.get().isEmpty()) {
+            builder.trustManager(authorities.get());
+        }
+        endpoint.client().ifPresent(own -> builder.keyManager(own.key(), own.chain()));
+        return builder.build();
+    }
+
+    /// Whether `/readyz` succeeds.
+    public boolean isServerReady() throws InterruptedException {
+        try (HttpConnections connections = open(1, 1)) {
+            var _ = connections.call(OutgoingRequest.get("/readyz")).await(200);
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     /// A connector whose connections add these headers to each request.
@@ -125,7 +156,7 @@ public final class HttpConnector {
 
         @Override
         protected void initChannel(SocketChannel channel) {
-            String serverName = endpoint.trust().serverName();
+            String serverName = endpoint.serverName();
             channel.pipeline()
                     .addLast(tls.newHandler(channel.alloc(), serverName, endpoint.port()));
             sender.addTo(channel.pipeline());

@@ -28,7 +28,8 @@ public enum HttpProtocol {
         return Arrays.stream(values())
                 .filter(each -> each.version.equals(version))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("HTTP 1.1 or 2, not " + version));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("--http is 1.1 or 2, not " + version));
     }
 
     /// The name in the TLS handshake.

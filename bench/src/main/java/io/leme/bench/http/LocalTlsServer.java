@@ -19,9 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -72,13 +70,8 @@ public final class LocalTlsServer implements AutoCloseable {
     /// Its address, for a client without credentials.
     public ApiEndpoint endpoint() throws IOException {
         int port = ((InetSocketAddress) listening.localAddress()).getPort();
-        String authority = Files.readString(keys.authorityCertificate());
-        return new ApiEndpoint(
-                "loopback",
-                URI.create("https://" + HOST + ":" + port),
-                new ApiEndpoint.ServerTrust(Optional.of(authority), HOST, false),
-                Optional.empty(),
-                Optional.empty());
+        return ApiEndpoint.anonymous(
+                URI.create("https://" + HOST + ":" + port), keys.authorityCertificate());
     }
 
     @Override

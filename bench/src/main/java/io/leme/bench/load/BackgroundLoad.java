@@ -2,7 +2,6 @@ package io.leme.bench.load;
 
 import java.net.ConnectException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Open loop that runs until it is stopped, while a test changes the cluster. Requests go to
@@ -10,7 +9,6 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// It has its own thread to start requests. Its methods are for the thread that created it.
 public final class BackgroundLoad implements AutoCloseable {
-    private static final long CHECK_MILLIS = 1;
     private static final long DRAIN_SECONDS = 10;
 
     /// Longer than any run.
@@ -93,16 +91,10 @@ public final class BackgroundLoad implements AutoCloseable {
     ///
     /// @throws IllegalStateException if there is none within `timeout`
     public void awaitSuccessAfter(long instant, Duration timeout) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.toNanos();
-        while (latestDueAt.get() - instant <= 0) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException(
-                        "no request succeeded for %d s; %s"
-                                .formatted(
-                                        timeout.toSeconds(),
-                                        window.result().firstFailure().orElse("none failed")));
-            }
-            TimeUnit.MILLISECONDS.sleep(CHECK_MILLIS);
+        if (!Polling.until(timeout, Polling.FAST, () -> latestDueAt.get() - instant > 0)) {
+            String cause = window.result().firstFailure().orElse("none failed");
+            throw new IllegalStateException(
+                    "no request succeeded for " + timeout.toSeconds() + " s; " + cause);
         }
     }
 

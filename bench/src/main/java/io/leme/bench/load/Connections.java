@@ -1,5 +1,6 @@
 package io.leme.bench.load;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -7,6 +8,8 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.leme.common.pem.PemFile;
 import io.leme.store.tls.ReloadingKeyManager;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -17,6 +20,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +119,16 @@ public final class Connections implements AutoCloseable {
 
     public Channel get(long number) {
         return channels.get((int) (number % channels.size()));
+    }
+
+    /// The revision of the store, from a linearizable read on the first connection.
+    public long revision(Duration timeout) {
+        var any = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
+        return KVGrpc.newBlockingStub(get(0))
+                .withDeadlineAfter(timeout)
+                .range(any)
+                .getHeader()
+                .getRevision();
     }
 
     /// The first established connection from `number` on, in turn, or `number` if there is none.

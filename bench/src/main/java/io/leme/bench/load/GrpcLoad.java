@@ -9,18 +9,11 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /// Load of gRPC calls with one request each.
-public final class GrpcLoad implements Load {
-    private final Connections connections;
-    private final Caller caller;
+public record GrpcLoad(Connections connections, Caller caller) implements Load {
 
     /// Starts the call with this number, usually by [#send].
-    interface Caller {
+    public interface Caller {
         void call(Channel channel, long sequence, Done done);
-    }
-
-    GrpcLoad(Connections connections, Caller caller) {
-        this.connections = connections;
-        this.caller = caller;
     }
 
     public static <Q, A> Load of(

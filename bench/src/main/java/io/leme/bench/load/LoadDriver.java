@@ -38,19 +38,14 @@ public final class LoadDriver {
     }
 
     public Measurement run() throws InterruptedException {
-        return run(() -> {}, () -> {});
+        return run(Meter.NONE);
     }
 
-    /// @param onMeasureStart runs after the warm-up
-    /// @param onMeasureEnd runs after the measurement
-    public Measurement run(Runnable onMeasureStart, Runnable onMeasureEnd)
-            throws InterruptedException {
+    public Measurement run(Meter meter) throws InterruptedException {
         MeasurementWindow window =
                 new MeasurementWindow(System.nanoTime(), phases, load.connectionCount());
         Thread timekeeper =
-                Thread.ofPlatform()
-                        .name("bench-time")
-                        .start(() -> keepTime(window, onMeasureStart, onMeasureEnd));
+                Thread.ofPlatform().name("bench-time").start(() -> keepTime(window, meter));
         try {
             switch (pace) {
                 case Pace.ClosedLoop closed -> runClosed(closed, window);
@@ -65,13 +60,12 @@ public final class LoadDriver {
         return window.result();
     }
 
-    private static void keepTime(
-            MeasurementWindow window, Runnable onMeasureStart, Runnable onMeasureEnd) {
+    private static void keepTime(MeasurementWindow window, Meter meter) {
         try {
             ArrivalSchedule.sleepUntil(window.opensAt());
-            onMeasureStart.run();
+            meter.start();
             ArrivalSchedule.sleepUntil(window.closesAt());
-            onMeasureEnd.run();
+            meter.stop();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

@@ -88,10 +88,7 @@ public final class Loads {
 
     /// Reads one existing key, linearizably.
     public static Load get(Connections connections, KeyGenerator keys) {
-        return GrpcLoad.of(
-                connections,
-                KVGrpc.getRangeMethod(),
-                sequence -> RangeRequest.newBuilder().setKey(keys.key(sequence)).build());
+        return range(connections, keys, 1, false);
     }
 
     /// Reads all keys. A response of another size than `responseBytes` counts as failed.
@@ -169,7 +166,7 @@ public final class Loads {
         return ByteString.copyFrom(end);
     }
 
-    private static PutRequest putRequest(ByteString key, ByteString value) {
+    static PutRequest putRequest(ByteString key, ByteString value) {
         return PutRequest.newBuilder().setKey(key).setValue(value).build();
     }
 

@@ -12,9 +12,9 @@ import java.util.Arrays;
 /// Reads the needed fields of a watch response without creating the protobuf message, because at a
 /// million events a second that cost would distort the measurement.
 ///
-/// For each event it has the mod revision and the send time ([ValueTimestamp]) or 0. One parser
-/// reads one response after the other.
-final class WatchResponseParser {
+/// For each event it has the mod revision and the send time ([WatchLoad]) or 0. One parser reads
+/// one response after the other.
+public final class WatchResponseParser {
     private static final long[] NONE = {};
 
     private boolean created;
@@ -24,7 +24,7 @@ final class WatchResponseParser {
     private long[] revisions = NONE;
     private long[] stamps = NONE;
 
-    boolean created() {
+    public boolean created() {
         return created;
     }
 
@@ -32,15 +32,15 @@ final class WatchResponseParser {
         return canceled;
     }
 
-    long headerRevision() {
+    public long headerRevision() {
         return headerRevision;
     }
 
-    int events() {
+    public int events() {
         return events;
     }
 
-    long revision(int event) {
+    public long revision(int event) {
         return revisions[event];
     }
 

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /// Watch streams with one connection each, and the watchers on them, assigned in turn.
 ///
 /// One thread creates and closes. The listener is called on the network thread of each connection.
-final class WatchStreams implements AutoCloseable {
+public final class WatchStreams implements AutoCloseable {
     private static final Duration CREATE_TIMEOUT = Duration.ofMinutes(2);
 
     private final List<RawWatchStream> streams = new ArrayList<>();
@@ -20,20 +22,20 @@ final class WatchStreams implements AutoCloseable {
 
     /// Receives everything that arrives, with the number of the stream. The parser is only valid
     /// during the call.
-    interface Listener {
+    public interface Listener {
         void received(int stream, WatchResponseParser parser);
 
         void failed(Throwable cause);
     }
 
     /// Responses that the client requests: all, or only the first one until [#readOn] is called.
-    enum FlowControl {
+    public enum FlowControl {
         ALL,
         ONE_MESSAGE
     }
 
     /// Opens `count` streams to the endpoints of `connections`, in the same order.
-    static WatchStreams open(
+    public static WatchStreams open(
             Connections connections, int count, FlowControl reading, Listener listener)
             throws InterruptedException {
         WatchStreams all = new WatchStreams();
@@ -46,14 +48,37 @@ final class WatchStreams implements AutoCloseable {
         return all;
     }
 
-    void create(WatchCreateRequest request) {
+    /// Creates watchers on one stream for each connection, and waits until all are confirmed.
+    public static WatchStreams watch(
+            Connections connections,
+            int watchers,
+            IntFunction<WatchCreateRequest> requests,
+            Listener listener)
+            throws InterruptedException {
+        var all =
+                open(
+                        connections,
+                        Math.min(connections.size(), watchers),
+                        FlowControl.ALL,
+                        listener);
+        try {
+            IntStream.range(0, watchers).mapToObj(requests).forEach(all::create);
+            all.awaitCreated();
+            return all;
+        } catch (InterruptedException | RuntimeException e) {
+            all.close();
+            throw e;
+        }
+    }
+
+    public void create(WatchCreateRequest request) {
         streams.get(watchers % streams.size())
                 .send(WatchRequest.newBuilder().setCreateRequest(request).build());
         watchers++;
     }
 
     /// Waits until the server has confirmed every watcher.
-    void awaitCreated() throws InterruptedException {
+    public void awaitCreated() throws InterruptedException {
         if (!created.tryAcquire(watchers, CREATE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new IllegalStateException(
                     "only %d of %d watchers were created"
@@ -63,7 +88,7 @@ final class WatchStreams implements AutoCloseable {
     }
 
     /// Requests all further responses.
-    void readOn() {
+    public void readOn() {
         streams.forEach(RawWatchStream::readOn);
     }
 

@@ -1,10 +1,10 @@
-/// Sends requests and measures them, over plain gRPC, so that the overhead of a client library does
-/// not distort the measurement.
+/// Paces requests and measures them. Requests to a store use plain gRPC, and [RawWatchStream] reads
+/// watches directly from HTTP/2, so that no client library distorts the measurement.
 ///
-/// A [Load] starts single requests; a [LoadDriver] decides
-/// when. In a *closed loop* a fixed number of requests is in flight, and the next one starts when
-/// one ends. In an *open loop* requests arrive at a fixed rate, and latency counts from the moment
-/// a request was due, so that the delay of a stalled server is measured too.
+/// A [Load] starts single requests. [FixedCountRun] sends a given number of them, [LoadDriver]
+/// sends for a given time, and [BackgroundLoad] until it is stopped. In a *closed loop* a fixed
+/// number of requests is in flight. In an *open loop* requests arrive at a fixed rate, and latency
+/// is measured from the time a request was due, so that it includes stalls of the server.
 @NullMarked
 package io.leme.bench.load;
 

@@ -1,6 +1,6 @@
 package io.leme.bench.micro;
 
-import io.leme.bench.cluster.DataDirectory;
+import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -76,6 +76,6 @@ public class LogWriteBenchmark extends StoreBenchmark {
     @TearDown
     public void close() throws IOException {
         Objects.requireNonNull(segment).close();
-        DataDirectory.delete(directory);
+        DurableFiles.deleteTree(directory);
     }
 }

@@ -1,11 +1,11 @@
 package io.leme.bench.micro;
 
-import io.leme.bench.cluster.DataDirectory;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -38,6 +38,6 @@ final class StateMachineFixture implements AutoCloseable {
     @Override
     public void close() throws IOException {
         applier.close();
-        DataDirectory.delete(directory);
+        DurableFiles.deleteTree(directory);
     }
 }

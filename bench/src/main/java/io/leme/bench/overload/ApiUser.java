@@ -1,9 +1,8 @@
 package io.leme.bench.overload;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.leme.bench.cluster.Startup;
 import io.leme.bench.gateway.BenchNamespace;
 import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.BlockingResponse;
 import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.HttpConnector;
 import io.leme.bench.http.HttpProtocol;
@@ -19,7 +18,6 @@ final class ApiUser implements AutoCloseable {
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration LONGEST_IDLE = Duration.ofSeconds(10);
-    private static final int RETRY_MILLIS = 50;
 
     private final ApiEndpoint endpoint;
     private final BenchNamespace namespace;
@@ -50,11 +48,7 @@ final class ApiUser implements AutoCloseable {
                     OutgoingRequest.post(
                             namespace.serviceAccounts() + "/default/token",
                             "{\"spec\":{\"expirationSeconds\":2592000}}");
-            String token =
-                    new ObjectMapper()
-                            .readTree(asAdmin.call(request).await(201))
-                            .at("/status/token")
-                            .asText();
+            String token = asAdmin.call(request).json(201).at("/status/token").asText();
             var user =
                     new ApiUser(
                             new ApiEndpoint(
@@ -62,7 +56,7 @@ final class ApiUser implements AutoCloseable {
                                     admin.url(),
                                     admin.trust(),
                                     Optional.empty(),
-                                    Optional.of(token)),
+                                    "Bearer " + token),
                             namespace);
             user.repeatWhile(403, OutgoingRequest.get(namespace.configMaps()));
             return user;
@@ -91,13 +85,10 @@ final class ApiUser implements AutoCloseable {
     /// Waits for one response, because the server's limit of streams is known only then.
     private static HttpConnections withSettings(HttpConnections connection)
             throws IOException, InterruptedException {
-        try {
-            connection.call(OutgoingRequest.get("/livez")).await(200);
+        return Startup.run(closer -> {
+            closer.add(connection).call(OutgoingRequest.get("/livez")).await(200);
             return connection;
-        } catch (IOException | InterruptedException e) {
-            connection.close();
-            throw e;
-        }
+        });
     }
 
     /// Returns the body of the response.
@@ -111,16 +102,7 @@ final class ApiUser implements AutoCloseable {
     ///
     /// @throws IOException unless it succeeds in the end
     void repeatWhile(int code, OutgoingRequest request) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (System.nanoTime() - deadline < 0) {
-            BlockingResponse response = connection().call(request);
-            response.await(200, 201, code);
-            if (response.status() != code) {
-                return;
-            }
-            Thread.sleep(RETRY_MILLIS);
-        }
-        call(request);
+        connection().awaitStatus(request, PATIENCE, 200, code);
     }
 
     /// Replaces an idle connection, because the gateway closes those.

@@ -3,7 +3,7 @@ package io.leme.bench.overload;
 import io.leme.bench.http.HttpProtocol;
 import java.io.IOException;
 
-/// One round of a scenario whose objects exist.
+/// Sends the requests of one round of a prepared scenario.
 @FunctionalInterface
 interface LoadRound {
     /// Returns when all requests have ended.

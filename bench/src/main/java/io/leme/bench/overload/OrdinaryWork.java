@@ -1,14 +1,11 @@
 package io.leme.bench.overload;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.gateway.RequestBodies;
+import io.leme.bench.body.RequestBodies;
 import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.ResponseHandler;
-import io.netty.buffer.ByteBuf;
+import io.leme.bench.http.WatchLines;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,7 +13,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -26,16 +22,15 @@ import org.HdrHistogram.Histogram;
 /// Threads: the figures are read after [#close].
 final class OrdinaryWork implements AutoCloseable {
     private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
-    private static final int EVENT_SECONDS = 30;
+    private static final Duration EVENT_TIMEOUT = Duration.ofSeconds(30);
 
     private final ApiUser user;
     private final HttpConnections watchConnection;
-    private final Semaphore addedEvents = new Semaphore(0);
+    private final WatchLines events = new WatchLines();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final Thread thread =
             Thread.ofPlatform().name("ordinary-user").daemon().unstarted(this::work);
     private final Map<Step, Histogram> nanos = new EnumMap<>(Step.class);
-    private volatile String watchEnd = "";
     private int errors;
     private String firstError = "";
 
@@ -60,7 +55,7 @@ final class OrdinaryWork implements AutoCloseable {
                         .asText();
         var work = new OrdinaryWork(user);
         String watch = path + "&watch=true&timeoutSeconds=2592000&resourceVersion=" + version;
-        work.watchConnection.send(0, OutgoingRequest.get(watch), work.new EventReader());
+        work.watchConnection.send(0, OutgoingRequest.get(watch), work.events);
         work.thread.start();
         return work;
     }
@@ -105,14 +100,15 @@ final class OrdinaryWork implements AutoCloseable {
 
     private void cycle(long start) throws IOException, InterruptedException {
         String configMaps = user.namespace().configMaps();
-        String path = configMaps + "/" + RequestBodies.configMapName(start);
-        addedEvents.drainPermits();
+        String name = RequestBodies.configMapName(start);
+        String path = configMaps + "/" + name;
         user.call(
                 OutgoingRequest.of(
                         HttpMethod.POST, configMaps, RequestBodies.configMap(start, start)));
         measure(Step.CREATE, start);
-        if (!watchEnd.isEmpty() || !addedEvents.tryAcquire(EVENT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException("no watch event" + watchEnd);
+        if (!events.await(
+                line -> line.contains("\"ADDED\"") && line.contains(name), EVENT_TIMEOUT)) {
+            throw new IOException("no watch event");
         }
         measure(Step.EVENT, start);
         long read = System.nanoTime();
@@ -138,30 +134,5 @@ final class OrdinaryWork implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         watchConnection.close();
-    }
-
-    private final class EventReader implements ResponseHandler {
-        private final StringBuilder unread = new StringBuilder();
-
-        @Override
-        public void part(ByteBuf piece) {
-            unread.append(piece.toString(UTF_8));
-            for (int end = unread.indexOf("\n"); end >= 0; end = unread.indexOf("\n")) {
-                if (unread.substring(0, end).contains("\"ADDED\"")) {
-                    addedEvents.release();
-                }
-                unread.delete(0, end + 1);
-            }
-        }
-
-        @Override
-        public void ended(int status) {
-            watchEnd = ": the watch ended with " + status;
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            watchEnd = ": " + cause;
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.cluster.ProcessUsage;
+import io.leme.bench.cluster.LocalApiServer;
+import io.leme.bench.cluster.ProcessGroup;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,18 +27,24 @@ public final class OverloadRun {
     public RunReport run() throws IOException, InterruptedException {
         Queue<OverloadScenario> remaining = new ArrayDeque<>(plan.scenarios());
         while (!remaining.isEmpty()) {
-            try (var server = ServerUnderLoad.start(plan.javaOptions(), plan.directory())) {
-                runOn(server, remaining);
+            try (var server = LocalApiServer.up(plan.directory(), plan.javaOptions());
+                    var heavy = ApiUser.create(server.endpoint());
+                    var ordinary = ApiUser.create(server.endpoint())) {
+                runOn(server, heavy, ordinary, remaining);
             }
         }
         return new RunReport(rows, notes, problems);
     }
 
-    private void runOn(ServerUnderLoad server, Queue<OverloadScenario> remaining)
+    private void runOn(
+            LocalApiServer server,
+            ApiUser heavy,
+            ApiUser ordinary,
+            Queue<OverloadScenario> remaining)
             throws IOException, InterruptedException {
-        var rounds = new ScenarioRounds(server, plan.amounts());
+        var rounds = new ScenarioRounds(server, heavy, plan.amounts());
         while (!remaining.isEmpty()) {
-            var run = new ScenarioRun(plan, remaining.remove(), server, rounds);
+            var run = new ScenarioRun(plan, remaining.remove(), server, ordinary, rounds);
             boolean fit = run.run();
             rows.add(run.row());
             problems.addAll(run.problems());
@@ -46,8 +53,8 @@ public final class OverloadRun {
                             Locale.ROOT,
                             "%s (CPU so far: server %.0f s, driver %.0f s)",
                             String.join("  ", run.row()),
-                            ProcessUsage.of(server.process().processId()).cpuSeconds(),
-                            ProcessUsage.own().cpuSeconds()));
+                            server.cpuSeconds(),
+                            ProcessGroup.DRIVER.cpuSeconds()));
             run.problems().forEach(progress);
             if (!fit) {
                 return;
@@ -60,7 +67,7 @@ public final class OverloadRun {
         }
         if (plan.idle().isPositive()) {
             Thread.sleep(plan.idle());
-            MemoryUse idle = server.memory();
+            MemoryUse idle = MemoryUse.of(server);
             notes.add(
                     "after %d s without load: heap %s MB, RSS %s MB"
                             .formatted(

@@ -1,114 +1,69 @@
 package io.leme.bench.overload;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.leme.bench.http.ExcerptHandler;
 import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.http.ResponseHandler;
-import io.netty.buffer.ByteBuf;
+import io.leme.bench.load.FixedCountRun;
+import io.leme.bench.load.Load;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 
-/// Sends a number of requests, one at a time on each slot of some connections. It keeps only the
-/// start of each response, so that the driver needs little time and memory.
-final class RequestBatch {
-    static final int TIMEOUT_SECONDS = 120;
-    private static final int DETAIL_BYTES = 300;
-
-    private final HttpConnections connections;
-    private final int count;
-    private final IntFunction<OutgoingRequest> requests;
-    private final Outcomes outcomes;
-    private final AtomicInteger next = new AtomicInteger();
-    private final CountDownLatch open;
-    private volatile boolean left;
-
-    private RequestBatch(
-            HttpConnections connections,
-            int count,
-            IntFunction<OutgoingRequest> requests,
-            Outcomes outcomes) {
-        this.connections = connections;
-        this.count = count;
-        this.requests = requests;
-        this.outcomes = outcomes;
-        this.open = new CountDownLatch(count);
-    }
+/// A fixed number of HTTP requests whose [Outcomes] are counted.
+///
+/// @param left whether the client has disconnected on purpose
+record RequestBatch(HttpConnections connections, FixedCountRun run, AtomicBoolean left) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     static RequestBatch start(
             HttpConnections connections,
             int count,
             IntFunction<OutgoingRequest> requests,
             Outcomes outcomes) {
-        var batch = new RequestBatch(connections, count, requests, outcomes);
-        for (int slot = 0; slot < connections.slots(); slot++) {
-            batch.sendNext(slot);
-        }
-        return batch;
+        var left = new AtomicBoolean();
+        FixedCountRun.Sender sender =
+                (slot, number, done) ->
+                        connections.send(
+                                slot, requests.apply((int) number), counted(outcomes, left, done));
+        var run = new FixedCountRun(count, connections.slots(), sender);
+        run.start();
+        return new RequestBatch(connections, run, left);
     }
 
-    /// @throws IOException if requests stay without a response
     void await() throws IOException, InterruptedException {
-        if (!open.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException(
-                    "%d requests had not ended after %d s"
-                            .formatted(open.getCount(), TIMEOUT_SECONDS));
+        await(run);
+    }
+
+    static void await(FixedCountRun run) throws IOException, InterruptedException {
+        if (!run.await(TIMEOUT)) {
+            throw new IOException("requests had not ended after " + TIMEOUT.toSeconds() + " s");
         }
     }
 
     /// Closes the connections after a time, or when all requests have ended.
     void leaveAfter(Duration time) throws IOException, InterruptedException {
-        var _ = open.await(time.toNanos(), TimeUnit.NANOSECONDS);
-        left = true;
+        var _ = run.await(time);
+        left.set(true);
         connections.disconnect();
         await();
     }
 
-    private void sendNext(int slot) {
-        int number = next.getAndIncrement();
-        if (number < count) {
-            connections.send(slot, requests.apply(number), new CountedResponse(slot));
-        }
-    }
-
-    private final class CountedResponse implements ResponseHandler {
-        private final int slot;
-        private final long startNanos = System.nanoTime();
-        private String detail = "";
-
-        CountedResponse(int slot) {
-            this.slot = slot;
-        }
-
-        @Override
-        public void part(ByteBuf piece) {
-            if (detail.isEmpty()) {
-                detail =
-                        piece.toString(
-                                piece.readerIndex(),
-                                Math.min(DETAIL_BYTES, piece.readableBytes()),
-                                UTF_8);
+    private static ResponseHandler counted(Outcomes outcomes, AtomicBoolean left, Load.Done done) {
+        long start = System.nanoTime();
+        return new ExcerptHandler(0) {
+            @Override
+            public void ended(int status) {
+                outcomes.add(Integer.toString(status), beginning(), start);
+                done.succeeded();
             }
-        }
 
-        @Override
-        public void ended(int status) {
-            end(Integer.toString(status), detail);
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            end(left ? Outcomes.LEFT : Outcomes.CLOSED, cause.toString());
-        }
-
-        private void end(String outcome, String text) {
-            outcomes.add(outcome, text, startNanos);
-            open.countDown();
-            sendNext(slot);
-        }
+            @Override
+            public void failed(Throwable cause) {
+                outcomes.add(left.get() ? Outcomes.LEFT : Outcomes.CLOSED, cause.toString(), start);
+                done.failed(cause);
+            }
+        };
     }
 }

@@ -2,7 +2,9 @@ package io.leme.bench.overload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.gateway.RequestBodies;
+import io.leme.bench.body.LargeBodies;
+import io.leme.bench.body.RequestBodies;
+import io.leme.bench.cluster.LocalApiServer;
 import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.http.OutgoingRequest;
@@ -32,16 +34,16 @@ final class ScenarioRounds {
     private static final int UPDATED_OBJECT_BYTES = 400_000;
     private static final int PATCHED_ELEMENTS = 10_000;
 
-    private final ServerUnderLoad server;
+    private final LocalApiServer server;
     private final ApiUser user;
     private final OverloadPlan.Amounts amounts;
     private final String secrets;
     private final Outcomes podCreates = new Outcomes();
     private Optional<CustomKinds> updatedKinds = Optional.empty();
 
-    ScenarioRounds(ServerUnderLoad server, OverloadPlan.Amounts amounts) {
+    ScenarioRounds(LocalApiServer server, ApiUser user, OverloadPlan.Amounts amounts) {
         this.server = server;
-        this.user = server.heavyUser();
+        this.user = user;
         this.amounts = amounts;
         this.secrets = user.namespace().path() + "/secrets";
     }
@@ -73,8 +75,8 @@ final class ScenarioRounds {
             case MERGE_PATCH -> mergePatch();
             case LARGE_CREATES -> largeCreates(amounts.creates());
             case STALLED_WRITERS -> stalledWriters(250);
-            case LARGE_PUTS -> StoreRounds.largePuts(server, amounts.puts());
-            case JSON_RANGE -> StoreRounds.jsonRange(server, amounts.keys());
+            case LARGE_PUTS -> new StoreRounds(server).largePuts(amounts.puts());
+            case JSON_RANGE -> new StoreRounds(server).jsonRange(amounts.keys());
             case HISTORY -> history();
             case STALLED_READERS -> stalledReaders(200);
             case LIST_JSON -> lists(1, JSON);

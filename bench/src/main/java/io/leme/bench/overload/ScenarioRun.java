@@ -1,5 +1,8 @@
 package io.leme.bench.overload;
 
+import io.leme.bench.cluster.LocalApiServer;
+import io.leme.bench.http.OutgoingRequest;
+import io.leme.bench.load.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Runs the rounds of one scenario beside the ordinary user, and keeps the figures.
 final class ScenarioRun {
@@ -30,11 +35,13 @@ final class ScenarioRun {
 
     private static final Duration RELEASED_WITHIN = Duration.ofSeconds(30);
     private static final Duration DIES_WITHIN = Duration.ofSeconds(3);
-    private static final int CHECK_MILLIS = 100;
+    private static final Pattern REQUEST_BYTES =
+            Pattern.compile("(?m)^leme_memory_used_bytes\\{part=\"requests\",?} (\\S+)");
 
     private final OverloadPlan plan;
     private final OverloadScenario scenario;
-    private final ServerUnderLoad server;
+    private final LocalApiServer server;
+    private final ApiUser ordinaryUser;
     private final ScenarioRounds rounds;
     private final Outcomes outcomes = new Outcomes();
     private final List<String> problems = new ArrayList<>();
@@ -46,11 +53,13 @@ final class ScenarioRun {
     ScenarioRun(
             OverloadPlan plan,
             OverloadScenario scenario,
-            ServerUnderLoad server,
+            LocalApiServer server,
+            ApiUser ordinaryUser,
             ScenarioRounds rounds) {
         this.plan = plan;
         this.scenario = scenario;
         this.server = server;
+        this.ordinaryUser = ordinaryUser;
         this.rounds = rounds;
     }
 
@@ -60,7 +69,7 @@ final class ScenarioRun {
             measure(rounds.prepare(scenario));
         } catch (IOException | IllegalStateException | ExecutionException e) {
             server.process().awaitExit(DIES_WITHIN);
-            problems.add(server.explain(e));
+            problems.add(server.explain(e.getMessage()));
         }
         if (!server.process().isAlive()) {
             problems.add("the process died");
@@ -77,9 +86,9 @@ final class ScenarioRun {
     private void measure(LoadRound round)
             throws IOException, InterruptedException, ExecutionException {
         if (plan.measuresHeap()) {
-            before = server.memory();
+            before = MemoryUse.of(server);
         }
-        try (OrdinaryWork started = OrdinaryWork.start(server.ordinaryUser())) {
+        try (OrdinaryWork started = OrdinaryWork.start(ordinaryUser)) {
             work = Optional.of(started);
             for (int number = 0; number < plan.rounds(); number++) {
                 round.run(plan.protocol(number), outcomes);
@@ -90,7 +99,7 @@ final class ScenarioRun {
         }
         awaitRelease();
         if (plan.measuresHeap()) {
-            after = server.memory();
+            after = MemoryUse.of(server);
         }
     }
 
@@ -105,7 +114,7 @@ final class ScenarioRun {
                 });
         Thread sender = Thread.ofPlatform().name("extra-round").daemon().start(lists);
         try {
-            long heapBytes = server.memory().heapBytes();
+            long heapBytes = MemoryUse.of(server).heapBytes();
             if (lists.isDone()) {
                 var _ = lists.get();
             } else if (heapBytes >= 0) {
@@ -118,15 +127,21 @@ final class ScenarioRun {
     }
 
     private void awaitRelease() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + RELEASED_WITHIN.toNanos();
-        for (long held = server.requestBytes();
-                held > IDLE_REQUEST_BYTES;
-                held = server.requestBytes()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IOException("requests hold " + held + " bytes after their clients left");
-            }
-            Thread.sleep(CHECK_MILLIS);
+        if (!Polling.until(RELEASED_WITHIN, () -> requestBytes() <= IDLE_REQUEST_BYTES)) {
+            throw new IOException(
+                    "requests hold " + requestBytes() + " bytes after their clients left");
         }
+    }
+
+    /// The bytes that requests hold of the gateway's budget.
+    private long requestBytes() throws IOException, InterruptedException {
+        Matcher found =
+                REQUEST_BYTES.matcher(
+                        ordinaryUser.call(OutgoingRequest.get("/metrics").accepting("text/plain")));
+        if (!found.find()) {
+            throw new IOException("the server does not report the memory of requests");
+        }
+        return (long) Double.parseDouble(found.group(1));
     }
 
     List<String> problems() {

@@ -1,7 +1,8 @@
 package io.leme.bench.overload;
 
+import io.leme.bench.cluster.LocalApiServer;
 import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.report.TimeChart;
+import io.leme.bench.report.LineChart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,11 +48,6 @@ public final class SoakRun {
                     MemoryUse.mebibytes(memory.heapBytes()),
                     MemoryUse.mebibytes(memory.residentBytes()));
         }
-
-        TimeChart.Point point() {
-            return new TimeChart.Point(
-                    time.toMillis() / 60e3, memory.heapBytes() / (double) (1 << 20));
-        }
     }
 
     public SoakRun(SoakPlan plan, Consumer<String> progress) {
@@ -62,13 +58,15 @@ public final class SoakRun {
     public RunReport run() throws IOException, InterruptedException {
         List<String> problems = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        try (var server = ServerUnderLoad.start(plan.javaOptions(), plan.directory())) {
-            var kinds = CustomKinds.create(server.heavyUser(), plan.kinds(), plan.objectBytes());
-            OrdinaryWork work = OrdinaryWork.start(server.ordinaryUser());
+        try (var server = LocalApiServer.up(plan.directory(), plan.javaOptions());
+                var heavy = ApiUser.create(server.endpoint());
+                var ordinary = ApiUser.create(server.endpoint())) {
+            var kinds = CustomKinds.create(heavy, plan.kinds(), plan.objectBytes());
+            OrdinaryWork work = OrdinaryWork.start(ordinary);
             try (work) {
                 update(server, kinds);
             } catch (IOException e) {
-                problems.add(server.explain(e));
+                problems.add(server.explain(e.getMessage()));
             }
             work.problem().ifPresent(problems::add);
             notes.add(
@@ -88,9 +86,11 @@ public final class SoakRun {
 
     /// The heap of the samples so far, as an SVG image.
     public String plot() {
-        return TimeChart.svg(
-                "Heap after a full collection, MB",
-                samples.stream().map(MemorySample::point).toList());
+        return LineChart.file(
+                "Heap after a full collection in MB, by minute",
+                samples,
+                sample -> sample.time().toMillis() / 60e3,
+                sample -> sample.memory().heapBytes() / (double) (1 << 20));
     }
 
     /// Compares the last third with the middle one, because histories fill in the first.
@@ -104,7 +104,7 @@ public final class SoakRun {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
 
-    private void update(ServerUnderLoad server, CustomKinds kinds)
+    private void update(LocalApiServer server, CustomKinds kinds)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
         sample(server, start);
@@ -125,13 +125,12 @@ public final class SoakRun {
         }
     }
 
-    private void sample(ServerUnderLoad server, long start)
-            throws IOException, InterruptedException {
+    private void sample(LocalApiServer server, long start) throws IOException {
         var sample =
                 new MemorySample(
                         Duration.ofNanos(System.nanoTime() - start),
                         outcomes.count("200"),
-                        server.memory());
+                        MemoryUse.of(server));
         if (sample.memory().heapBytes() < 0) {
             throw new IOException("the JDK's jcmd is missing, or could not measure the heap");
         }

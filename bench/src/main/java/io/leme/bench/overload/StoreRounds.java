@@ -4,69 +4,75 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.leme.bench.cluster.LocalApiServer;
+import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.FixedCountRun;
 import io.leme.bench.load.GrpcLoad;
 import io.leme.bench.load.Load;
-import io.leme.bench.load.StoreFiller;
+import io.leme.bench.load.Target;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.TxnRequest;
 import java.io.IOException;
+import java.io.StringReader;
+import java.net.URI;
+import java.nio.file.Files;
 import java.util.Base64;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Consumer;
 
 /// Prepares the scenarios that go to the store's own port.
-final class StoreRounds {
+record StoreRounds(LocalApiServer server) {
     private static final int KEYS_PER_TXN = 125;
     private static final int TXNS_IN_FLIGHT = 8;
     private static final int VALUE_BYTES = 256;
     private static final int PUT_BYTES = 1_000_000;
     private static final int MANY_CONNECTIONS = 10;
 
-    private StoreRounds() {}
-
-    static LoadRound jsonRange(ServerUnderLoad server, int keys)
-            throws IOException, InterruptedException {
-        try (Connections connections = Connections.open(server.store(), 1)) {
+    LoadRound jsonRange(int keys) throws IOException, InterruptedException {
+        try (Connections connections = Connections.open(store(), 1)) {
             var load =
                     GrpcLoad.of(
                             connections,
                             KVGrpc.getTxnMethod(),
                             number -> txn(number * KEYS_PER_TXN, keys));
-            new StoreFiller(load, Math.ceilDiv(keys, KEYS_PER_TXN), TXNS_IN_FLIGHT).run();
+            FixedCountRun.of(load, Math.ceilDiv(keys, KEYS_PER_TXN), TXNS_IN_FLIGHT)
+                    .require("filling the store");
         }
         var range =
                 OutgoingRequest.post(
                         "/v3/kv/range",
                         "{\"key\":\"%s\",\"range_end\":\"%s\"}"
                                 .formatted(base64("/range/"), base64("/range0")));
+        ApiEndpoint admin = server.endpoint();
+        var json = new ApiEndpoint("store", url(), admin.trust(), admin.client(), "");
         return (_, outcomes) -> {
-            try (var connections = ApiUser.connect(server.storeJson(), HttpProtocol.HTTP_1_1, 1)) {
+            try (var connections = ApiUser.connect(json, HttpProtocol.HTTP_1_1, 1)) {
                 RequestBatch.start(connections, 1, _ -> range, outcomes).await();
             }
         };
     }
 
     /// gRPC has no HTTP/1.1, so those rounds differ by using many connections.
-    static LoadRound largePuts(ServerUnderLoad server, int puts) {
+    LoadRound largePuts(int puts) {
         PutRequest put = put("/large", PUT_BYTES);
         return (protocol, outcomes) -> {
             int count = protocol == HttpProtocol.HTTP_2 ? 1 : MANY_CONNECTIONS;
-            try (Connections connections = Connections.open(server.store(), count)) {
+            try (Connections connections = Connections.open(store(), count)) {
                 var load = GrpcLoad.of(connections, KVGrpc.getPutMethod(), _ -> put);
-                var open = new CountDownLatch(puts);
-                for (int number = 0; number < puts; number++) {
-                    load.start(
-                            number % count,
-                            number,
-                            new CountedCall(outcomes, open, System.nanoTime()));
-                }
-                if (!open.await(RequestBatch.TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                    throw new IOException(open.getCount() + " puts did not end");
-                }
+                var run =
+                        new FixedCountRun(
+                                puts,
+                                puts,
+                                (slot, number, done) ->
+                                        load.start(slot % count, number, counted(outcomes, done)));
+                run.start();
+                RequestBatch.await(run);
             }
         };
     }
@@ -90,22 +96,33 @@ final class StoreRounds {
         return Base64.getEncoder().encodeToString(key.getBytes(UTF_8));
     }
 
-    private record CountedCall(Outcomes outcomes, CountDownLatch open, long startNanos)
-            implements Load.Done {
-        @Override
-        public void succeeded() {
-            end(Status.OK);
-        }
+    private static Load.Done counted(Outcomes outcomes, Load.Done done) {
+        long start = System.nanoTime();
+        Consumer<Status> end =
+                status -> {
+                    outcomes.add(
+                            status.getCode().name(),
+                            String.valueOf(status.getDescription()),
+                            start);
+                    done.succeeded();
+                };
+        return Load.Done.of(
+                () -> end.accept(Status.OK), cause -> end.accept(Status.fromThrowable(cause)));
+    }
 
-        @Override
-        public void failed(Throwable cause) {
-            end(Status.fromThrowable(cause));
-        }
+    /// With the gateway's certificate, because the store accepts writes with no other.
+    private Target store() throws IOException {
+        var tls =
+                new Target.Tls(
+                        server.file("pki/ca.crt"),
+                        Optional.of(server.file("pki/gateway.crt")),
+                        Optional.of(server.file("pki/gateway.key")));
+        return new Target(List.of(url()), Optional.of(tls));
+    }
 
-        private void end(Status status) {
-            outcomes.add(
-                    status.getCode().name(), String.valueOf(status.getDescription()), startNanos);
-            open.countDown();
-        }
+    private URI url() throws IOException {
+        var endpoints = new Properties();
+        endpoints.load(new StringReader(Files.readString(server.file("endpoints.properties"))));
+        return URI.create(endpoints.getProperty("store", ""));
     }
 }

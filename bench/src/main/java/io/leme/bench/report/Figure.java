@@ -1,6 +1,9 @@
 package io.leme.bench.report;
 
+import io.leme.bench.load.Measurement;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /// Figures of a sample, with their JSON name (which contains the unit), heading, unit, and whether
 /// more is better. A scenario has only some of them.
@@ -85,6 +88,16 @@ public enum Figure {
     /// Whether the figure checks the measurement itself rather than the server.
     public boolean isCheck() {
         return this == DRIVER_CPU || this == OTHERS_CPU || this == CALLS;
+    }
+
+    /// The rate and the latencies of a measurement, in a map that the caller may extend.
+    public static Map<Figure, Double> of(Measurement measurement) {
+        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+        figures.put(RATE, measurement.perSecond());
+        figures.put(P50, measurement.latencyMillis(50));
+        figures.put(P99, measurement.latencyMillis(99));
+        figures.put(P999, measurement.latencyMillis(99.9));
+        return figures;
     }
 
     /// This figure over several rounds, without the rounds that lack it.

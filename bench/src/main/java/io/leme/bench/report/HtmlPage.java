@@ -1,8 +1,16 @@
 package io.leme.bench.report;
 
+import io.leme.bench.report.Sample.LoadPoint;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
 /// Formats the results as one HTML page: charts, then the table of their values.
 public final class HtmlPage {
-    private static final String STYLE =
+    static final String STYLE =
             """
             :root{--ink:#1c2430;--soft:#667085;--line:#d9dee7;--back:#fbfcfe;--card:#fff;
             --c0:#0b7a75;--c1:#c8553d;--c2:#6d597a;--c3:#8f9aa8}
@@ -40,7 +48,7 @@ public final class HtmlPage {
                 .append("</p><p>Bars and points are medians; a whisker spans all rounds.")
                 .append(legend(results))
                 .append("</p>");
-        body.append(SweepChart.sections(results));
+        body.append(sweepSections(results));
         for (String scenario : results.scenarios()) {
             body.append(section(results, scenario));
         }
@@ -69,21 +77,67 @@ public final class HtmlPage {
     }
 
     private static String section(Results results, String scenario) {
-        StringBuilder html = new StringBuilder();
-        html.append("<h2>").append(escape(scenario)).append("</h2><div class='cards'>");
-        for (Figure figure : results.figures(scenario)) {
-            html.append(
-                    "<div class='card'><h3>%s<span>%s, %s is better</span></h3>%s</div>"
-                            .formatted(
-                                    figure.heading(),
-                                    figure.unit(),
-                                    figure.moreIsBetter() ? "more" : "less",
-                                    BarChart.svg(results, scenario, figure)));
-        }
-        html.append("</div><div class='card wide'><h3>latency by percentile</h3>")
-                .append(LatencyChart.svg(results, scenario))
-                .append("</div>");
+        var charts = new ResultCharts(results);
+        var cards =
+                results.figures(scenario).stream()
+                        .map(figure -> card(figure, figure.unit(), charts.bars(scenario, figure)));
+        return section(scenario, cards.toArray(String[]::new))
+                + "<div class='card wide'><h3>latency by percentile<span>ms</span></h3>%s</div>"
+                        .formatted(charts.latencies(scenario));
+    }
+
+    private static String section(String heading, String... cards) {
+        return "<h2>%s</h2><div class='cards'>%s</div>"
+                .formatted(escape(heading), String.join("", cards));
+    }
+
+    private static String card(Figure figure, String unit, String svg) {
+        return "<div class='card'><h3>%s<span>%s, %s is better</span></h3>%s</div>"
+                .formatted(figure.heading(), unit, figure.moreIsBetter() ? "more" : "less", svg);
+    }
+
+    private static String sweepSections(Results results) {
+        var charts = new ResultCharts(results);
+        var html = new StringBuilder();
+        var byLoad = sweeps(results, LoadPoint::perSecond, point -> point.valueBytes() + " bytes");
+        var bySize =
+                sweeps(results, LoadPoint::valueBytes, point -> point.perSecond() + " a second");
+        byLoad.forEach((fixed, sweep) -> {
+            String p50 = card(Figure.P50, "ms", charts.sweep(sweep, Figure.P50, "writes a second"));
+            String p99 = card(Figure.P99, "ms", charts.sweep(sweep, Figure.P99, "writes a second"));
+            html.append(section("Latency over load, " + fixed, p50, p99));
+        });
+        bySize.forEach((fixed, sweep) -> {
+            String cpu =
+                    card(
+                            Figure.CPU,
+                            "us per write",
+                            charts.sweep(sweep, Figure.CPU, "value bytes"));
+            html.append(section("CPU time of a write over its size, " + fixed, cpu));
+        });
         return html.toString();
+    }
+
+    /// The scenarios by the conditions that they share, and then by the one that varies.
+    private static Map<String, NavigableMap<Double, String>> sweeps(
+            Results results,
+            ToDoubleFunction<LoadPoint> varied,
+            Function<LoadPoint, String> fixed) {
+        Map<String, NavigableMap<Double, String>> sweeps = new LinkedHashMap<>();
+        for (Sample sample : results.samples()) {
+            sample.point()
+                    .ifPresent(point -> {
+                        String shared =
+                                "round trip "
+                                        + point.roundTripMillis()
+                                        + " ms, "
+                                        + fixed.apply(point);
+                        sweeps.computeIfAbsent(shared, _ -> new TreeMap<>())
+                                .put(varied.applyAsDouble(point), sample.scenario());
+                    });
+        }
+        sweeps.values().removeIf(scenarios -> scenarios.size() < 2);
+        return sweeps;
     }
 
     public static String escape(String text) {

@@ -17,7 +17,33 @@ public final class TextTable {
         return tables + problems(results);
     }
 
-    static String problems(Results results) {
+    /// The results of one server as one table, with a row for each step of its run.
+    public static String ofSteps(Results results) {
+        if (results.samples().isEmpty()) {
+            return problems(results);
+        }
+        String server = results.servers().getFirst();
+        List<Figure> figures =
+                results.samples().stream()
+                        .flatMap(sample -> sample.figures().keySet().stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(heading(server, figures));
+        for (String scenario : results.scenarios()) {
+            List<Sample> samples = results.of(scenario, server);
+            List<String> cells = new ArrayList<>(List.of("  " + scenario));
+            for (Figure figure : figures) {
+                double median = figure.over(samples).median();
+                cells.add(Double.isFinite(median) ? Spread.format(median) : "");
+            }
+            rows.add(cells);
+        }
+        return layOut(rows) + problems(results);
+    }
+
+    private static String problems(Results results) {
         return results.problems().stream().map("! %s%n"::formatted).collect(Collectors.joining());
     }
 
@@ -38,7 +64,7 @@ public final class TextTable {
     }
 
     /// @param first heading of the first column
-    static List<String> heading(String first, List<Figure> figures) {
+    private static List<String> heading(String first, List<Figure> figures) {
         List<String> cells = new ArrayList<>(List.of("  " + first));
         for (Figure figure : figures) {
             cells.add(figure.heading() + " " + figure.unit());

@@ -1,5 +1,4 @@
-/// Results of a comparison, and their formats: text tables, JSON lines, and one HTML page without
-/// references to other files.
+/// Collects results, and formats them as text tables, JSON lines and a self-contained HTML page.
 @NullMarked
 package io.leme.bench.report;
 

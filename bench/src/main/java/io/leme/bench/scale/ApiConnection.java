@@ -2,8 +2,11 @@ package io.leme.bench.scale;
 
 import io.leme.bench.body.ReplicaSetPods;
 import io.leme.bench.http.HttpConnection;
+import io.leme.bench.http.MessageScanner;
+import io.leme.bench.http.ObjectHead;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.http.ResponseHandler;
+import io.leme.bench.http.ScanningHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -3,12 +3,15 @@ package io.leme.bench.scale;
 import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.http.HttpConnector;
 import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.load.FixedCountRun;
+import io.leme.bench.load.Load;
+import io.leme.bench.load.Polling;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -17,25 +20,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /// The event loop of all clients. The methods that wait are for the thread of the command.
-public final class ClientLoop implements AutoCloseable {
+final class ClientLoop implements AutoCloseable {
     /// After which clients repeat what the server has refused or ended.
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     /// Longer than the minute after which an API server gives up on a request.
     private static final Duration PATIENCE = Duration.ofSeconds(70);
 
-    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
-    private static final int POLL_MILLIS = 20;
-
     private final EventLoopGroup loop = HttpConnector.newLoops(1);
     private final HttpConnector connector;
     private final Consumer<String> progress;
     private Observations observations = new Observations();
 
-    public ClientLoop(ApiEndpoint admin, Consumer<String> progress) throws IOException {
+    ClientLoop(ApiEndpoint admin, Consumer<String> progress) throws IOException {
         this.connector = new HttpConnector(admin, HttpProtocol.HTTP_2);
         this.progress = progress;
     }
@@ -43,7 +42,7 @@ public final class ClientLoop implements AutoCloseable {
     /// Opens a connection whose requests are those of another user.
     ///
     /// @param impersonation headers; none for the administrator
-    public CompletableFuture<ApiConnection> connect(Map<String, String> impersonation) {
+    CompletableFuture<ApiConnection> connect(Map<String, String> impersonation) {
         return connector
                 .withHeaders(impersonation)
                 .connect(loop)
@@ -51,12 +50,12 @@ public final class ClientLoop implements AutoCloseable {
     }
 
     /// Those of the current step.
-    public Observations observations() {
+    Observations observations() {
         return observations;
     }
 
     /// Returns the observations so far, and begins new ones.
-    public Observations takeObservations() throws InterruptedException {
+    Observations takeObservations() throws InterruptedException {
         return get(() -> {
             Observations taken = observations;
             observations = new Observations();
@@ -64,7 +63,7 @@ public final class ClientLoop implements AutoCloseable {
         });
     }
 
-    public void execute(Runnable task) {
+    void execute(Runnable task) {
         loop.execute(task);
     }
 
@@ -79,14 +78,14 @@ public final class ClientLoop implements AutoCloseable {
     }
 
     /// Computes a value on the loop.
-    public <T> T get(Supplier<T> value) throws InterruptedException {
+    <T> T get(Supplier<T> value) throws InterruptedException {
         return await(() -> CompletableFuture.completedFuture(value.get()));
     }
 
     /// Starts work on the loop, and waits for its result.
     ///
     /// @throws CallFailure if it fails or takes too long
-    public <T> T await(Supplier<CompletableFuture<T>> work) throws InterruptedException {
+    <T> T await(Supplier<CompletableFuture<T>> work) throws InterruptedException {
         try {
             return CompletableFuture.completedFuture(work)
                     .thenComposeAsync(Supplier::get, loop)
@@ -94,25 +93,17 @@ public final class ClientLoop implements AutoCloseable {
         } catch (ExecutionException e) {
             throw CallFailure.of(e);
         } catch (TimeoutException _) {
-            throw noResponse();
+            throw new CallFailure("no response for " + PATIENCE.toSeconds() + " s", "");
         }
     }
 
     /// Waits until a condition holds on the loop, and returns false if it does not in time.
-    public boolean awaitUntil(BooleanSupplier condition, Duration longest)
-            throws InterruptedException {
-        long deadline = System.nanoTime() + longest.toNanos();
-        while (!get(condition::getAsBoolean)) {
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            Thread.sleep(POLL_MILLIS);
-        }
-        return true;
+    boolean awaitUntil(BooleanSupplier condition, Duration longest) throws InterruptedException {
+        return Polling.until(longest, () -> get(condition::getAsBoolean));
     }
 
     /// Waits for the events of all acknowledged writes, for as long as some still arrive.
-    public void awaitEvents(Duration longestSilence) throws InterruptedException {
+    void awaitEvents(Duration longestSilence) throws InterruptedException {
         for (int owed = get(() -> observations.owedEvents());
                 owed > 0;
                 owed = get(() -> observations.owedEvents())) {
@@ -127,59 +118,35 @@ public final class ClientLoop implements AutoCloseable {
     ///
     /// @param what for the lines of progress
     /// @throws CallFailure the first one, or if no task ends for long
-    public void forEach(String what, int count, int width, IntFunction<CompletableFuture<?>> task)
+    void forEach(String what, int count, int width, IntFunction<CompletableFuture<?>> task)
             throws InterruptedException {
-        var batch = new TaskBatch(count, task);
-        loop.execute(() -> IntStream.range(0, width).forEach(_ -> batch.startNext()));
-        long lastEndNanos = System.nanoTime();
-        for (int shown = 0; !awaitUntil(() -> batch.running == 0, PROGRESS_INTERVAL); ) {
-            int ended = get(() -> batch.started - batch.running);
-            progress.accept(String.format(Locale.ROOT, "  %s: %,d of %,d", what, ended, count));
-            if (ended > shown) {
-                shown = ended;
-                lastEndNanos = System.nanoTime();
-            } else if (System.nanoTime() - lastEndNanos > PATIENCE.toNanos()) {
-                throw noResponse();
-            }
-        }
-        Optional<CallFailure> failure = get(() -> batch.failure);
-        if (failure.isPresent()) {
-            throw failure.get();
+        var run =
+                new FixedCountRun(
+                        count, width, (_, number, done) -> start(task, (int) number, done));
+        try {
+            run.require(
+                    what,
+                    loop,
+                    done ->
+                            progress.accept(
+                                    String.format(
+                                            Locale.ROOT, "  %s: %,d of %,d", what, done, count)));
+        } catch (IllegalStateException e) {
+            throw CallFailure.of(Objects.requireNonNullElse(e.getCause(), e));
         }
     }
 
-    private static CallFailure noResponse() {
-        return new CallFailure("no response for " + PATIENCE.toSeconds() + " s", "");
-    }
-
-    private static final class TaskBatch {
-        private final int count;
-        private final IntFunction<CompletableFuture<?>> task;
-        private int started;
-        private int running;
-        private Optional<CallFailure> failure = Optional.empty();
-
-        TaskBatch(int count, IntFunction<CompletableFuture<?>> task) {
-            this.count = count;
-            this.task = task;
-        }
-
-        void startNext() {
-            if (started == count || failure.isPresent()) {
-                return;
-            }
-            running++;
-            var _ =
-                    CompletableFuture.completedFuture(started++)
-                            .thenCompose(task::apply)
-                            .whenComplete((_, thrown) -> {
-                                running--;
-                                if (thrown != null && failure.isEmpty()) {
-                                    failure = Optional.of(CallFailure.of(thrown));
-                                }
-                                startNext();
-                            });
-        }
+    private static void start(IntFunction<CompletableFuture<?>> task, int number, Load.Done done) {
+        var _ =
+                CompletableFuture.completedFuture(number)
+                        .thenCompose(task::apply)
+                        .whenComplete((_, thrown) -> {
+                            if (thrown == null) {
+                                done.succeeded();
+                            } else {
+                                done.failed(thrown);
+                            }
+                        });
     }
 
     /// Closes all connections.

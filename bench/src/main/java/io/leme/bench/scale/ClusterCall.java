@@ -3,7 +3,7 @@ package io.leme.bench.scale;
 import java.time.Duration;
 
 /// The verb and resource of a call, by which Kubernetes states its objectives for latency.
-public enum ClusterCall {
+enum ClusterCall {
     UPDATE_LEASE("update leases"),
     GET_NODE("get nodes"),
     PATCH_NODE_STATUS("patch nodes/status"),
@@ -30,7 +30,7 @@ public enum ClusterCall {
         this.label = label;
     }
 
-    public String label() {
+    String label() {
         return label;
     }
 

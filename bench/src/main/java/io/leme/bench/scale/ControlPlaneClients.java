@@ -3,8 +3,8 @@ package io.leme.bench.scale;
 import java.util.List;
 import java.util.Map;
 
-/// The clients beside the kubelets. They connect for one measurement, because a server closes idle
-/// connections, and so that nobody is sent the pods that fill the cluster.
+/// The clients other than kubelets. They connect for one measurement only, because a server closes
+/// idle connections, and so that no watch receives the pods that fill the cluster.
 ///
 /// @param controller the ReplicaSet controller
 /// @param allPods the scheduler's watch

@@ -1,6 +1,6 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.cluster.ProcessUsage;
+import io.leme.bench.cluster.ProcessGroup;
 import io.leme.bench.report.Spread;
 import io.leme.bench.report.TextTable;
 import java.util.ArrayList;
@@ -67,11 +67,10 @@ public final class Findings {
     }
 
     /// The resident memory of processes, now and at its peak, unless they are unknown or gone.
-    void memory(String whose, List<Long> processIds) {
-        long resident =
-                processIds.stream().mapToLong(id -> ProcessUsage.of(id).residentBytes()).sum();
+    void memory(String whose, ProcessGroup processes) {
+        long resident = processes.residentBytes().sum();
         if (resident > 0) {
-            long peak = processIds.stream().mapToLong(ProcessUsage::peakResidentBytes).sum();
+            long peak = processes.peakResidentBytes();
             count(whose + " resident, MB", Math.round(resident / MEBIBYTE));
             count(whose + " resident at peak, MB", Math.round(peak / MEBIBYTE));
         }

@@ -1,6 +1,8 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.cluster.ProcessUsage;
+import io.leme.bench.cluster.ApiServer;
+import io.leme.bench.cluster.ProcessGroup;
+import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
@@ -22,7 +24,8 @@ final class GrowingCluster {
 
     private final ClientLoop loop;
     private final ScalePlan plan;
-    private final ScaleServer server;
+    private final ApiServer server;
+    private final ResourceMeter used;
     private final PodSlots slots;
     private final Consumer<String> progress;
     private final Map<Integer, KubeletClient> kubelets = new TreeMap<>();
@@ -30,12 +33,13 @@ final class GrowingCluster {
     GrowingCluster(
             ClientLoop loop,
             ScalePlan plan,
-            ScaleServer server,
+            ApiServer server,
             PodSlots slots,
             Consumer<String> progress) {
         this.loop = loop;
         this.plan = plan;
         this.server = server;
+        this.used = new ResourceMeter(server);
         this.slots = slots;
         this.progress = progress;
     }
@@ -57,8 +61,8 @@ final class GrowingCluster {
             loop.execute(() -> loop.observations().failed(failure));
         }
         found.add(loop.takeObservations());
-        found.memory("server", server.processIds());
-        found.memory("driver", List.of(ProcessHandle.current().pid()));
+        found.memory("server", server);
+        found.memory("driver", ProcessGroup.DRIVER);
         return found;
     }
 
@@ -76,17 +80,17 @@ final class GrowingCluster {
             for (int i = 0; i < FILL_CONNECTIONS; i++) {
                 connections.add(loop.await(() -> loop.connect(Map.of())));
             }
-            Usage before = usage();
+            used.start();
             loop.forEach(
                     "pods",
                     count,
                     CREATES_IN_FLIGHT,
                     i -> create(connections.get(i % FILL_CONNECTIONS), first + i));
             slots.filled(nodes);
-            Usage used = usage().minus(before);
+            used.stop();
             found.measure("filling, pods/s", count / used.seconds());
             if (!server.processIds().isEmpty()) {
-                found.measure("filling, server CPU ms/pod", used.serverSeconds() * 1000 / count);
+                found.measure("filling, server CPU ms/pod", used.cpuSeconds() * 1000 / count);
             }
         } finally {
             connections.forEach(ApiConnection::close);
@@ -104,10 +108,10 @@ final class GrowingCluster {
 
     private void startKubelets(int nodes, Findings found) throws InterruptedException {
         int first = kubelets.size();
-        Usage before = usage();
+        long start = System.nanoTime();
         loop.forEach("nodes", nodes - first, STARTING_KUBELETS, i -> startKubelet(first + i));
         found.measure(
-                "starting kubelets, nodes/s", (nodes - first) / usage().minus(before).seconds());
+                "starting kubelets, nodes/s", (nodes - first) * 1e9 / (System.nanoTime() - start));
         found.count(
                 "watches", 1 + kubelets.values().stream().mapToLong(KubeletClient::watches).sum());
     }
@@ -139,11 +143,11 @@ final class GrowingCluster {
                 load.start(begin, end);
             });
             sleepUntil(measuredFrom);
-            Usage before = usage();
+            used.start();
             sleepUntil(end);
-            Usage used = usage().minus(before);
+            used.stop();
             if (!server.processIds().isEmpty()) {
-                found.measure("steady, server processors", used.serverSeconds() / used.seconds());
+                found.measure("steady, server processors", used.cpuSeconds() / used.seconds());
             }
             found.measure("steady, driver processors", used.driverSeconds() / used.seconds());
             load.drain();
@@ -155,20 +159,5 @@ final class GrowingCluster {
 
     private static void sleepUntil(long nanos) throws InterruptedException {
         Thread.sleep(Duration.ofNanos(nanos - System.nanoTime()));
-    }
-
-    private Usage usage() {
-        return new Usage(
-                System.nanoTime() / 1e9, server.cpuSeconds(), ProcessUsage.own().cpuSeconds());
-    }
-
-    /// Elapsed time and processor time.
-    private record Usage(double seconds, double serverSeconds, double driverSeconds) {
-        Usage minus(Usage before) {
-            return new Usage(
-                    seconds - before.seconds,
-                    Math.max(0, serverSeconds - before.serverSeconds),
-                    driverSeconds - before.driverSeconds);
-        }
     }
 }

@@ -1,11 +1,14 @@
 package io.leme.bench.scale;
 
+import io.leme.bench.http.MessageScanner;
+import io.leme.bench.http.ObjectHead;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.http.ResponseHandler;
+import io.leme.bench.http.ScanningHandler;
 import java.util.concurrent.CompletableFuture;
 
 /// A watch as an informer keeps it: when the server ends it, it goes on from the last version.
-public final class InformerWatch {
+final class InformerWatch {
     /// Longer than a run, so that the server has no reason to end a watch.
     private static final int TIMEOUT_SECONDS = 86_400;
 
@@ -25,7 +28,7 @@ public final class InformerWatch {
     private boolean stopped;
 
     /// The connection of a watch.
-    public interface Transport {
+    interface Transport {
         void send(OutgoingRequest request, ResponseHandler handler);
 
         boolean isOpen();
@@ -39,7 +42,7 @@ public final class InformerWatch {
     }
 
     /// Begins with the objects that exist, as a streaming list.
-    public static InformerWatch withInitialEvents(
+    static InformerWatch withInitialEvents(
             ClientLoop loop, Transport connection, String path, String fieldSelector) {
         var watch =
                 new InformerWatch(loop, connection, path + "?fieldSelector=" + fieldSelector + "&");
@@ -48,8 +51,7 @@ public final class InformerWatch {
     }
 
     /// Begins after the version of a list.
-    public static InformerWatch after(
-            ClientLoop loop, Transport connection, String path, String version) {
+    static InformerWatch after(ClientLoop loop, Transport connection, String path, String version) {
         var watch = new InformerWatch(loop, connection, path + "?");
         watch.version = Long.parseLong(version);
         watch.synced.complete(0);
@@ -58,7 +60,7 @@ public final class InformerWatch {
     }
 
     /// Ends when the initial events have arrived, and fails unless there are so many.
-    public CompletableFuture<Void> synced(int expected) {
+    CompletableFuture<Void> synced(int expected) {
         return synced.thenAccept(count -> {
             if (count != expected) {
                 throw new CallFailure(
@@ -68,21 +70,21 @@ public final class InformerWatch {
         });
     }
 
-    public void expectAdded(String name, long writeNanos) {
+    void expectAdded(String name, long writeNanos) {
         loop.observations().expect(this, "ADDED " + name, writeNanos);
     }
 
     /// @param written the response to the write
-    public void expectModified(ObjectHead written, long writeNanos) {
+    void expectModified(ObjectHead written, long writeNanos) {
         loop.observations().expect(this, modified(written), writeNanos);
     }
 
-    public void expectDeleted(String name, long writeNanos) {
+    void expectDeleted(String name, long writeNanos) {
         loop.observations().expect(this, "DELETED " + name, writeNanos);
     }
 
     /// To be called before its connection is closed on purpose.
-    public void stop() {
+    void stop() {
         stopped = true;
     }
 

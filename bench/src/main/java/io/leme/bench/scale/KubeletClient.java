@@ -1,6 +1,8 @@
 package io.leme.bench.scale;
 
+import io.leme.bench.body.NodeBodies;
 import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.http.ObjectHead;
 import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Instant;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// What one kubelet asks of the API server, on its own connection and as its own user.
+/// Sends the requests of one kubelet, with its own connection and user.
 final class KubeletClient {
     static final String NODES = "/api/v1/nodes";
     private static final String LEASES =

@@ -12,9 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
 
-/// What the clients see during one step: latencies, errors, and whether watches get the events of
-/// all acknowledged writes.
-public final class Observations {
+/// Records latencies, errors and missed watch events during one step.
+final class Observations {
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final int MAX_ERROR_SUBJECTS = 20;
 
@@ -41,7 +40,7 @@ public final class Observations {
     private record ErrorCount(String first, long count) {}
 
     /// Latencies count for calls that are due from this time on. All else always counts.
-    public void measureFrom(long nanos) {
+    void measureFrom(long nanos) {
         measuredFromNanos = OptionalLong.of(nanos);
     }
 
@@ -58,7 +57,7 @@ public final class Observations {
         }
     }
 
-    public void failed(CallFailure failure) {
+    void failed(CallFailure failure) {
         errors++;
         if (errorsBySubject.size() < MAX_ERROR_SUBJECTS
                 || errorsBySubject.containsKey(failure.subject())) {
@@ -105,39 +104,39 @@ public final class Observations {
     }
 
     /// Of the calls that were measured; empty if there was none of this kind.
-    public Optional<Histogram> latencyMicros(ClusterCall kind) {
+    Optional<Histogram> latencyMicros(ClusterCall kind) {
         return Optional.ofNullable(latencyMicros.get(kind))
                 .filter(each -> each.getTotalCount() > 0);
     }
 
     /// From the start of a write until its event arrives.
-    public Histogram eventDelayMicros() {
+    Histogram eventDelayMicros() {
         return eventDelayMicros;
     }
 
-    public long errors() {
+    long errors() {
         return errors;
     }
 
-    public long refusals() {
+    long refusals() {
         return refusals;
     }
 
-    public long earlyWatches() {
+    long earlyWatches() {
         return earlyWatches;
     }
 
-    public long endedWatches() {
+    long endedWatches() {
         return endedWatches;
     }
 
-    public int owedEvents() {
+    int owedEvents() {
         return owed.size();
     }
 
     /// The reasons for which the step fails. Clients recover from refusals and from ended watches,
     /// so these count only by the delay that they cause.
-    public List<String> problems() {
+    List<String> problems() {
         List<String> problems = new ArrayList<>();
         latencyMicros.forEach((kind, micros) -> {
             Duration p99 = Duration.of(micros.getValueAtPercentile(99), ChronoUnit.MICROS);

@@ -2,8 +2,8 @@ package io.leme.bench.scale;
 
 import java.util.concurrent.CompletableFuture;
 
-/// Starts one sort of work at even intervals, regardless of the responses.
-public final class PacedWork {
+/// Starts one kind of request at a fixed rate, regardless of the responses.
+final class PacedWork {
     /// The work of so many seconds may be unfinished, which is the longest objective.
     private static final int MAX_BACKLOG_SECONDS = 30;
 
@@ -13,12 +13,12 @@ public final class PacedWork {
     private final Work work;
     private int unfinished;
 
-    public interface Work {
+    interface Work {
         /// @param index counts from 0
         CompletableFuture<?> start(long index, long dueNanos);
     }
 
-    public PacedWork(ClientLoop loop, String what, double perSecond, Work work) {
+    PacedWork(ClientLoop loop, String what, double perSecond, Work work) {
         this.loop = loop;
         this.what = what;
         this.perSecond = perSecond;
@@ -26,18 +26,18 @@ public final class PacedWork {
     }
 
     /// @param phase the share of an interval after which the first work is due, from 0 to 1
-    public void run(long beginNanos, long endNanos, double phase) {
+    void run(long beginNanos, long endNanos, double phase) {
         if (perSecond > 0) {
             schedule(0, beginNanos + (long) (phase * 1e9 / perSecond), endNanos);
         }
     }
 
-    public boolean isIdle() {
+    boolean isIdle() {
         return unfinished == 0;
     }
 
     /// Counts all unfinished work as failed.
-    public void giveUp() {
+    void giveUp() {
         for (int i = 0; i < unfinished; i++) {
             loop.observations().failed(new CallFailure(what + ": unfinished at the end", ""));
         }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /// Checks on a quiet cluster that lists have exactly the pods that should exist, and that a watch
 /// sees their changes.
-final class PodAudit {
+record PodAudit(ClientLoop loop, PodSlots slots, Consumer<String> progress, Findings found) {
     /// As in client-go's pager and kubectl.
     private static final int PAGE_SIZE = 500;
 
@@ -23,18 +23,6 @@ final class PodAudit {
     private static final int MAX_CHANGES = 1000;
     private static final int CHANGES_IN_FLIGHT = 8;
     private static final int PAGES_PER_PROGRESS = 50;
-
-    private final ClientLoop loop;
-    private final PodSlots slots;
-    private final Consumer<String> progress;
-    private final Findings found;
-
-    PodAudit(ClientLoop loop, PodSlots slots, Consumer<String> progress, Findings found) {
-        this.loop = loop;
-        this.slots = slots;
-        this.progress = progress;
-        this.found = found;
-    }
 
     /// Lists by pages, lists by node, and changes pods under a watch.
     void checkAll() throws InterruptedException {

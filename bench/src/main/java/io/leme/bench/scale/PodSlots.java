@@ -4,8 +4,8 @@ import io.leme.bench.body.ReplicaSetPods;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Which pod is in which slot. The slots of a node are consecutive, and the Deployments take slots
-/// in turn, so a node has pods of as many Deployments as possible.
+/// Maps slots to pods. The slots of a node are consecutive, and are assigned to the Deployments in
+/// turn, so a node has pods of as many Deployments as possible.
 final class PodSlots {
     private final List<ClusterDeployment> deployments;
     private final int podsPerNode;

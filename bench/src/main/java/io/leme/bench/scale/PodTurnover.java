@@ -1,5 +1,6 @@
 package io.leme.bench.scale;
 
+import io.leme.bench.body.NodeBodies;
 import io.leme.bench.body.ReplicaSetPods;
 import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;

@@ -1,10 +1,8 @@
 package io.leme.bench.scale;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.http.BlockingResponse;
+import io.leme.bench.cluster.ApiServer;
+import io.leme.bench.cluster.LocalApiServer;
 import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.http.OutgoingRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,25 +10,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Grows a cluster until it has its size or a step fails. Then it checks the pods, and on a server
 /// of its own checks them again after a restart.
 public final class ScaleRun {
-    private static final ObjectMapper JSON = new ObjectMapper();
+
     private static final Duration READY_WITHIN = Duration.ofMinutes(5);
-    private static final int READY_CHECK_MILLIS = 50;
 
     private final ScalePlan plan;
-    private final ScaleServer server;
+    private final ApiServer server;
     private final Consumer<String> progress;
     private final List<Findings> steps = new ArrayList<>();
     private final Map<String, Findings> checks = new LinkedHashMap<>();
     private int podBytes;
     private boolean finished;
 
-    public ScaleRun(ScalePlan plan, ScaleServer server, Consumer<String> progress) {
+    public ScaleRun(ScalePlan plan, ApiServer server, Consumer<String> progress) {
         this.plan = plan;
         this.server = server;
         this.progress = progress;
@@ -55,21 +51,22 @@ public final class ScaleRun {
             if (slots.nodes() < nodes || reportDeath(steps.getLast())) {
                 return;
             }
-            Findings quiet = begin("the quiet cluster");
+            Findings quiet = begin("without load");
             audit(loop, quiet, new PodAudit(loop, slots, progress, quiet)::checkAll);
             if (reportDeath(quiet)) {
                 return;
             }
         }
-        if (server instanceof ScaleServer.Own own) {
+        if (server instanceof LocalApiServer own) {
             restart(own, slots);
         }
     }
 
     private PodSlots prepare() throws IOException, InterruptedException {
-        try (HttpConnections admin = connect()) {
+        try (HttpConnections admin = server.endpoint().connect()) {
             for (String path : List.of(KubeletClient.NODES, ControlPlaneClients.PODS)) {
-                if (!JSON.readTree(admin.call(OutgoingRequest.get(path + "?limit=1")).await(200))
+                if (!admin.call(OutgoingRequest.get(path + "?limit=1"))
+                        .json(200)
                         .path("items")
                         .isEmpty()) {
                     throw new IOException(
@@ -104,17 +101,19 @@ public final class ScaleRun {
         }
     }
 
-    private void restart(ScaleServer.Own own, PodSlots slots)
+    private void restart(LocalApiServer own, PodSlots slots)
             throws IOException, InterruptedException {
         Findings found = begin("after a restart");
         long stopping = System.nanoTime();
-        own.stop();
+        own.process().close();
         long starting = System.nanoTime();
         found.measure("stop, s", (starting - stopping) / 1e9);
         try {
-            own.startAgain();
-            awaitReady();
-        } catch (IOException | IllegalStateException e) {
+            own.restart();
+            try (HttpConnections admin = own.awaitReady().endpoint().connect()) {
+                admin.awaitStatus(OutgoingRequest.get("/readyz"), READY_WITHIN, 200, 429, 500, 503);
+            }
+        } catch (IOException e) {
             found.problem(String.valueOf(e.getMessage()));
             return;
         }
@@ -124,23 +123,6 @@ public final class ScaleRun {
             audit(loop, found, new PodAudit(loop, slots, progress, found)::checkCount);
         }
         var _ = reportDeath(found);
-    }
-
-    private void awaitReady() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + READY_WITHIN.toNanos();
-        try (HttpConnections admin = connect()) {
-            while (true) {
-                BlockingResponse response = admin.call(OutgoingRequest.get("/readyz"));
-                String text = response.await(200, 429, 500, 503);
-                if (response.status() == 200) {
-                    return;
-                }
-                if (System.nanoTime() - deadline > 0) {
-                    throw new IOException("the server did not get ready: " + text);
-                }
-                Thread.sleep(READY_CHECK_MILLIS);
-            }
-        }
     }
 
     private Findings begin(String title) {
@@ -162,18 +144,15 @@ public final class ScaleRun {
             loop.execute(() -> loop.observations().failed(failure));
         }
         found.add(loop.takeObservations());
-        found.memory("server", server.processIds());
+        found.memory("server", server);
     }
 
     /// Whether the run's own server has ended.
     private boolean reportDeath(Findings found) {
-        Optional<String> log =
-                server instanceof ScaleServer.Own own ? own.lastWords() : Optional.empty();
-        log.ifPresent(tail -> found.problem("the server has ended; its log ends with:\n" + tail));
-        return log.isPresent();
-    }
-
-    private HttpConnections connect() throws IOException, InterruptedException {
-        return new HttpConnector(server.endpoint(), HttpProtocol.HTTP_2).open(1, 1);
+        if (server instanceof LocalApiServer own && !own.process().isAlive()) {
+            found.problem(own.explain("the server has exited"));
+            return true;
+        }
+        return false;
     }
 }

@@ -1,9 +1,9 @@
 /// The clients of a large cluster, for `leme bench cluster`: kubelets, a ReplicaSet controller, a
 /// scheduler and an administrator, which send protobuf over HTTP/2 to any API server.
 ///
-/// [ScaleRun] grows the cluster in *steps*. A step adds pods and nodes, and
-/// then measures a steady load against the objectives of Kubernetes. A *slot* is the place of one
-/// pod on one node; the turnover replaces the pod in it.
+/// [ScaleRun] grows the cluster in *steps*. A step adds pods and nodes, and then measures a steady
+/// load against the objectives of Kubernetes. A *slot* is the place of one pod on one node; the
+/// turnover replaces the pod in it.
 ///
 /// Threads: all clients and their state belong to one event loop, so nothing is locked. The thread
 /// of the command hands work to that loop, and waits.

@@ -3,7 +3,7 @@ package io.leme.bench.verify;
 import io.leme.bench.report.HtmlPage;
 import java.util.Comparator;
 
-/// Formats a campaign as one HTML page: the verdict, and a timeline of each round.
+/// Formats a campaign as one HTML page: the verdict, and a chart of each round.
 public final class CampaignPage {
     private CampaignPage() {}
 
@@ -30,7 +30,7 @@ public final class CampaignPage {
                         HtmlPage.escape(round.cluster()),
                         paragraph(round.counts()),
                         problems.isEmpty() ? "" : "<pre>" + HtmlPage.escape(problems) + "</pre>",
-                        new TimelineChart(round).svg());
+                        new RoundChart(round).svg());
     }
 
     private static String paragraph(String text) {

@@ -28,17 +28,18 @@ public record CampaignReport(String conditions, List<RoundReport> rounds) {
     }
 
     public String verdict() {
-        List<PlantedLie> lies = rounds.stream().flatMap(round -> round.lies().stream()).toList();
+        List<InjectedAnomaly> anomalies =
+                rounds.stream().flatMap(round -> round.anomalies().stream()).toList();
         return String.format(
                 Locale.ROOT,
-                "%s: %,d answered operations under %,d faults, %d violations, %d of %d planted"
-                        + " lies noticed",
+                "%s: %,d answered operations under %,d faults, %d violations, %d of %d injected"
+                        + " anomalies detected",
                 passed() ? "Passed" : "FAILED",
                 rounds.stream().mapToLong(round -> round.operations().answered()).sum(),
                 rounds.stream().mapToLong(round -> round.faults().size()).sum(),
                 rounds.stream().mapToLong(round -> round.violations().size()).sum(),
-                lies.stream().filter(PlantedLie::noticed).count(),
-                lies.size());
+                anomalies.stream().filter(InjectedAnomaly::detected).count(),
+                anomalies.size());
     }
 
     public String faultSummary() {

@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /// Runs rounds with consecutive seeds, until its time is over or a round has found a violation.
-public final class FaultCampaign {
-    private final Round round;
-    private final CampaignPlan plan;
-    private final Consumer<String> progress;
+public record FaultCampaign(Round round, CampaignPlan plan, Consumer<String> progress) {
 
     /// Starts servers, runs clients and faults on them, and checks the result.
     public interface Round {
@@ -33,12 +30,6 @@ public final class FaultCampaign {
     /// @param output for the page, and the logs of a failed round
     public record CampaignPlan(
             long seed, Duration duration, Duration roundDuration, Path directory, Path output) {}
-
-    public FaultCampaign(Round round, CampaignPlan plan, Consumer<String> progress) {
-        this.round = round;
-        this.plan = plan;
-        this.progress = progress;
-    }
 
     /// Writes the page after each round, so that a campaign that is stopped leaves one.
     ///
@@ -61,7 +52,8 @@ public final class FaultCampaign {
 
     private List<RoundReport> runRound(long seed, Duration duration)
             throws IOException, InterruptedException {
-        Path directory = DataDirectory.create(plan.directory());
+        var data = DataDirectory.create(plan.directory());
+        Path directory = data.path();
         boolean passed = false;
         try {
             List<RoundReport> reports = round.run(seed, duration, directory);
@@ -76,7 +68,7 @@ public final class FaultCampaign {
                         "To repeat it, use the same options with --seed %d --duration %d"
                                 .formatted(seed, duration.toSeconds()));
             }
-            DataDirectory.delete(directory);
+            data.close();
         }
     }
 

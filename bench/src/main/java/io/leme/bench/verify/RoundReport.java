@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 public record RoundReport(
         long seed,
         String cluster,
-        LatencyTimeline operations,
+        LatencySeries operations,
         List<FaultSpan> faults,
         Duration longestRecovery,
-        List<PromiseViolation> violations,
-        List<PlantedLie> lies) {
+        List<GuaranteeViolation> violations,
+        List<InjectedAnomaly> anomalies) {
     /// One wrong revision can make thousands of answers wrong.
     private static final int MAX_SHOWN_VIOLATIONS = 10;
 
@@ -26,13 +26,13 @@ public record RoundReport(
         faults = List.copyOf(faults);
         violations =
                 violations.stream()
-                        .sorted(Comparator.comparingLong(PromiseViolation::nanos))
+                        .sorted(Comparator.comparingLong(GuaranteeViolation::nanos))
                         .toList();
-        lies = List.copyOf(lies);
+        anomalies = List.copyOf(anomalies);
     }
 
     public boolean passed() {
-        return violations.isEmpty() && lies.stream().allMatch(PlantedLie::noticed);
+        return violations.isEmpty() && anomalies.stream().allMatch(InjectedAnomaly::detected);
     }
 
     /// A line with the counts, followed by the problems.
@@ -56,13 +56,14 @@ public record RoundReport(
     List<String> problems() {
         return Stream.concat(
                         violations.stream().limit(MAX_SHOWN_VIOLATIONS).map(this::describe),
-                        lies.stream()
-                                .filter(lie -> !lie.noticed())
-                                .map(lie -> "a planted lie was not noticed: " + lie.name()))
+                        anomalies.stream()
+                                .filter(anomaly -> !anomaly.detected())
+                                .map(anomaly ->
+                                        "an injected anomaly was not detected: " + anomaly.name()))
                 .toList();
     }
 
-    private String describe(PromiseViolation violation) {
+    private String describe(GuaranteeViolation violation) {
         return String.format(
                 Locale.ROOT,
                 "%s, at %.2f s: %s",

@@ -1,8 +1,9 @@
-/// `leme bench verify`: random clients under random faults, and checks of all that they have seen.
+/// `leme bench verify`: runs random clients under random faults, and checks what they observed.
+/// This package has what the campaigns in `store` and `gateway` share, including the report.
 ///
-/// A *campaign* is a series of *rounds*. A round starts a new cluster, and has a seed from which
-/// its settings, faults and requests are drawn. The seed does not decide the timing, so a fault of
-/// the store may need several runs to show again.
+/// A *campaign* is a series of *rounds*. Each round starts a new cluster, and derives its settings,
+/// faults and requests from a seed. The seed does not determine timing, so a bug may need several
+/// runs to recur. All times are values of `System.nanoTime`.
 @NullMarked
 package io.leme.bench.verify;
 

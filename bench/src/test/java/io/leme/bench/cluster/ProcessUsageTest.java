@@ -2,7 +2,6 @@ package io.leme.bench.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ProcessUsageTest {
@@ -15,7 +14,7 @@ class ProcessUsageTest {
 
     @Test
     void residentMemoryIsReadInKibibytes() {
-        assertThat(ProcessUsage.residentBytes(List.of("Name:\tx", "VmRSS:\t    2048 kB")))
+        assertThat(ProcessUsage.residentBytes("Name:\tx\nVmRSS:\t    2048 kB"))
                 .isEqualTo(2048 * 1024);
     }
 

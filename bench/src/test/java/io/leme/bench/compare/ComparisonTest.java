@@ -126,7 +126,7 @@ class ComparisonTest {
             throws IOException, InterruptedException {
         Duration warmUp = Duration.ofMillis(600);
         Results results = compare(programs, warmUp, scenarios);
-        while (results.problems().toString().contains("no store's rate to take a share of")
+        while (results.problems().toString().contains("the warm-up measured no rate")
                 && warmUp.compareTo(Duration.ofSeconds(30)) < 0) {
             warmUp = warmUp.multipliedBy(4);
             results = compare(programs, warmUp, scenarios);

@@ -2,6 +2,7 @@ package io.leme.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.load.Phases;
 import io.leme.bench.report.Figure;
@@ -45,7 +46,7 @@ class ProductionWorkloadTest {
 
     /// Measures again for longer if a loaded machine had no write or event.
     private static RunResult runUntilEvents(ClusterUnderTest tested, Scenario scenario)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         for (long millis = 400; ; millis *= 2) {
             RunResult result = run(tested, scenario, millis);
             boolean measured =
@@ -57,9 +58,9 @@ class ProductionWorkloadTest {
     }
 
     private static RunResult run(ClusterUnderTest tested, Scenario scenario, long millis)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Phases phases = new Phases(Duration.ZERO, Duration.ofMillis(millis));
-        ResourceMeter meter = new ResourceMeter(tested.cluster(), List.of());
+        ResourceMeter meter = new ResourceMeter(tested.cluster());
         return tested.workload().run(scenario.pace(), phases, meter);
     }
 }

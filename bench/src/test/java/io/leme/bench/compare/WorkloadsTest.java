@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
@@ -13,7 +14,6 @@ import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -68,7 +68,7 @@ class WorkloadsTest {
         "cold:1:8,LAST_RATE"
     })
     void everyKindHasItsFigureAndNoFailures(String text, Figure figure)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         RunResult result = runUntilFigureIsPositive(Scenario.parse(text), figure);
 
         assertThat(result.measurement().firstFailure()).isEmpty();
@@ -81,7 +81,7 @@ class WorkloadsTest {
     /// Sends every put that is due, however late: an open loop neither exceeds its rate nor skips a
     /// put.
     @Test
-    void anOpenLoopPutsAtItsRate() throws InterruptedException {
+    void anOpenLoopPutsAtItsRate() throws IOException, InterruptedException {
         var phases = new Phases(Duration.ofMillis(200), Duration.ofSeconds(1));
         long before = revision();
 
@@ -100,7 +100,7 @@ class WorkloadsTest {
 
     /// Repeats the run with longer measurements until the figure is positive.
     private RunResult runUntilFigureIsPositive(Scenario scenario, Figure figure)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         Pace pace = new Pace.ClosedLoop(scenario.inFlight());
         Phases phases = SHORT;
         RunResult result = run(scenario, pace, phases);
@@ -113,11 +113,12 @@ class WorkloadsTest {
         return result;
     }
 
-    private RunResult run(Scenario scenario, Pace pace, Phases phases) throws InterruptedException {
+    private RunResult run(Scenario scenario, Pace pace, Phases phases)
+            throws IOException, InterruptedException {
         try (Workload workload =
                 Workloads.of(scenario, leme.cluster(), leme.connections(), text -> {})) {
             workload.prepare();
-            return workload.run(pace, phases, new ResourceMeter(leme.cluster(), List.of()));
+            return workload.run(pace, phases, new ResourceMeter(leme.cluster()));
         }
     }
 }

@@ -4,14 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.http.BlockingResponse;
+import io.leme.bench.cluster.ApiServer;
+import io.leme.bench.cluster.ExternalApiServer;
+import io.leme.bench.cluster.LocalApiServer;
+import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.cluster.ServerSource;
 import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
 import io.leme.bench.http.HttpProtocol;
+import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.report.Figure;
+import io.leme.bench.report.ResultCollector;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.Sample;
-import io.netty.handler.codec.http.HttpMethod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,15 +34,19 @@ class GatewayRunTest {
     /// the others, because each run waits five seconds for the end of its namespace.
     @Test
     void everyScenarioIsMeasuredAndARunningServerKeepsNothing() throws Exception {
-        try (ApiServer running = own().open();
+        try (var running = (LocalApiServer) own().open();
                 var threads = Executors.newSingleThreadExecutor()) {
-            var server = new RunningServer(running.endpoint(), running.processIds());
+            var server =
+                    new ServerSource.Running(
+                            ExternalApiServer.running(running.endpoint(), running.processIds()));
             Future<?> writes =
                     threads.submit(() -> {
                         measureWrites(server);
                         return null;
                     });
-            measureWithoutProcesses(new RunningServer(running.endpoint(), List.of()));
+            measureWithoutProcesses(
+                    new ServerSource.Running(
+                            ExternalApiServer.running(running.endpoint(), List.of())));
             measureEveryScenario(server);
             writes.get();
 
@@ -53,11 +61,11 @@ class GatewayRunTest {
         assertThat(directory).as("data of ended servers").isEmptyDirectory();
     }
 
-    private void measureEveryScenario(RunningServer server) throws Exception {
+    private void measureEveryScenario(ServerSource server) throws Exception {
         GatewayPlan plan =
                 plan(GatewayScenario.parseAll(List.of("all")), HttpProtocol.HTTP_1_1, server);
 
-        Results results = new GatewayRun(plan, text -> {}).run("a test");
+        Results results = new GatewayRun(plan, new ResultCollector(_ -> {})).run("a test");
 
         assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios())
@@ -71,7 +79,9 @@ class GatewayRunTest {
     void aNewServerIsMeasuredFromItsStart() throws Exception {
         GatewayPlan plan = plan(List.of(GatewayScenario.COLD), HttpProtocol.HTTP_2, own());
 
-        Results results = new ColdRun(plan, text -> {}).run(plan.servers().getFirst(), "a test");
+        Results results =
+                new ColdRun(plan, new ResultCollector(_ -> {}))
+                        .run(plan.servers().getFirst(), "a test");
 
         assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios())
@@ -94,14 +104,14 @@ class GatewayRunTest {
         assertThat(directory).as("data of ended servers").isEmptyDirectory();
     }
 
-    private void measureWithoutProcesses(RunningServer against) throws Exception {
+    private void measureWithoutProcesses(ServerSource against) throws Exception {
         GatewayPlan plan =
                 plan(
                         GatewayScenario.parseAll(List.of("memory", "lease", "watch")),
                         HttpProtocol.HTTP_2,
                         against);
 
-        Results results = new GatewayRun(plan, text -> {}).run("a test");
+        Results results = new GatewayRun(plan, new ResultCollector(_ -> {})).run("a test");
 
         assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios()).as("memory is not known").containsExactly("lease", "watch");
@@ -110,7 +120,7 @@ class GatewayRunTest {
                 .doesNotContainKeys(Figure.CPU, Figure.GATEWAY_MEMORY);
     }
 
-    private void measureWrites(RunningServer server) throws Exception {
+    private void measureWrites(ServerSource server) throws Exception {
         var plan =
                 new GatewayPlan(
                         GatewayScenario.parseAll(List.of("first-large", "patch", "apply")),
@@ -126,8 +136,10 @@ class GatewayRunTest {
                                 GatewayPlan.ColdTimes.DEFAULT));
         var sizes = new WriteSizes(1, 5, ReplicaSetPods.LARGE_BYTES, 2, 3);
 
-        Results first = new FirstCreatesRun(plan, sizes, Duration.ZERO, text -> {}).run("a test");
-        Results large = new LargeObjectRun(plan, sizes, text -> {}).run("a test");
+        Results first =
+                new FirstCreatesRun(plan, sizes, Duration.ZERO, new ResultCollector(_ -> {}))
+                        .run("a test");
+        Results large = new LargeObjectRun(plan, sizes, new ResultCollector(_ -> {})).run("a test");
 
         assertThat(first.problems()).isEmpty();
         assertThat(first.samples())
@@ -143,20 +155,14 @@ class GatewayRunTest {
                 .containsKeys(Figure.CPU, Figure.TOTAL_MEMORY);
     }
 
-    private OwnServer own() {
-        return new OwnServer(
-                OwnServer.Layout.GATEWAY,
-                ShortLivedJvm.options(),
-                ShortLivedJvm.options(),
-                directory);
+    private ServerSource own() {
+        return new ServerSource.Gateway(
+                directory, ShortLivedJvm.options(), ServerProgram.leme(ShortLivedJvm.options()));
     }
 
     private static String get(ApiServer server, String path) throws Exception {
-        var connector = new HttpConnector(server.endpoint(), HttpProtocol.HTTP_2);
-        try (HttpConnections connections = connector.open(1, 1)) {
-            var listed = new BlockingResponse();
-            connections.send(0, HttpMethod.GET, path, listed);
-            return listed.await(200);
+        try (HttpConnections connections = server.endpoint().connect()) {
+            return connections.call(OutgoingRequest.get(path)).await(200);
         }
     }
 

@@ -11,7 +11,7 @@ final class WatchEvents {
 
     private WatchEvents() {}
 
-    /// With the longest names, and longer than the part that the parser copies.
+    /// With the longest names.
     static byte[] event(String type, long version) {
         String pod =
                 """

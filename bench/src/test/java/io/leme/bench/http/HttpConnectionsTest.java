@@ -78,11 +78,11 @@ class HttpConnectionsTest {
                         anonymous.url().resolve("/prefix"),
                         anonymous.trust(),
                         Optional.empty(),
-                        Optional.of("secret"));
+                        "Bearer secret");
         try (HttpConnections connections = open(endpoint, 1)) {
             var response = new BlockingResponse();
             byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
-            connections.send(0, HttpMethod.POST, "/pods", body, response);
+            connections.send(0, OutgoingRequest.of(HttpMethod.POST, "/pods", body), response);
 
             assertThat(response.await(200)).isEqualTo("POST /prefix/pods Bearer secret {}");
         }
@@ -100,15 +100,16 @@ class HttpConnectionsTest {
         IdentityFiles files = keys.identity("someone", profile);
         String key = oldFormat(files.read());
         assertThat(key).contains("BEGIN " + kind + " PRIVATE KEY");
-        var certificate = new ApiEndpoint.Certificate(Files.readString(files.certificate()), key);
-        ApiEndpoint anonymous = server.endpoint();
-        var endpoint =
-                new ApiEndpoint(
-                        anonymous.name(),
-                        anonymous.url(),
-                        anonymous.trust(),
-                        Optional.of(certificate),
-                        Optional.empty());
+        Files.writeString(directory.resolve("old.key"), key);
+        String kubeconfig =
+                """
+                current-context: c
+                contexts: [{name: c, context: {cluster: c, user: u}}]
+                clusters: [{name: c, cluster: {server: "%s", certificate-authority: ca.crt}}]
+                users: [{name: u, user: {client-certificate: someone.crt, client-key: old.key}}]
+                """
+                        .formatted(server.endpoint().url());
+        var endpoint = ApiEndpoint.read(Files.writeString(directory.resolve("config"), kubeconfig));
 
         try (HttpConnections connections = open(endpoint, 1)) {
             assertThat(get(connections, 0, "/client").await(200)).isEqualTo("CN=someone");
@@ -220,7 +221,7 @@ class HttpConnectionsTest {
                             endpoint.url(),
                             server.endpoint().trust(),
                             Optional.empty(),
-                            Optional.empty());
+                            "");
 
             assertThatThrownBy(() -> open(mistaken, 1))
                     .isInstanceOf(IOException.class)
@@ -259,7 +260,7 @@ class HttpConnectionsTest {
 
     private static BlockingResponse get(HttpConnections connections, int slot, String path) {
         var response = new BlockingResponse();
-        connections.send(slot, HttpMethod.GET, path, response);
+        connections.send(slot, OutgoingRequest.get(path), response);
         return response;
     }
 }

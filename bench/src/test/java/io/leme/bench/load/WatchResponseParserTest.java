@@ -46,7 +46,7 @@ class WatchResponseParserTest {
                         KeyValue.newBuilder()
                                 .setKey(ByteString.copyFromUtf8("a"))
                                 .setModRevision(revision)
-                                .setValue(ValueTimestamp.value(nanos, value)))
+                                .setValue(WatchLoad.stamped(nanos, value)))
                 .build();
     }
 

@@ -69,7 +69,7 @@ class ResultsTest {
                                 new Sample("get", "leme", 1, Map.of(Figure.RATE, 2.0), measured())),
                         List.of("get: 1 failed"));
 
-        assertThat(StepTable.of(steps).lines())
+        assertThat(TextTable.ofSteps(steps).lines())
                 .containsExactly(
                         "  leme   rate /s  time to ready ms",
                         "  start           900",

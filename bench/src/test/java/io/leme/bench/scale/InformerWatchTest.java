@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.http.ApiEndpoint;
+import io.leme.bench.http.MessageScannerTest;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.http.ResponseHandler;
 import io.netty.buffer.Unpooled;
@@ -23,9 +24,9 @@ class InformerWatchTest {
                     new ApiEndpoint(
                             "unused",
                             URI.create("https://localhost"),
-                            new ApiEndpoint.ServerTrust(Optional.empty(), "localhost", true),
+                            new ApiEndpoint.ServerTrust(Optional.empty(), ""),
                             Optional.empty(),
-                            Optional.empty()),
+                            ""),
                     _ -> {});
     private final RecordingTransport transport = new RecordingTransport();
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.cluster.LocalApiServer;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +35,7 @@ class ScaleRunTest {
     @Test
     void aTinyClusterWorksAndHasAllPodsAfterARestart() throws Exception {
         ScaleReport report;
-        try (var server = ScaleServer.Own.start(directory, ShortLivedJvm.options())) {
+        try (var server = LocalApiServer.up(directory, ShortLivedJvm.options())) {
             var run = new ScaleRun(PLAN, server, _ -> {});
             run.run();
             report = run.report();

@@ -7,7 +7,6 @@ import io.leme.bench.cluster.SystemCommand;
 import io.leme.bench.load.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ import java.util.stream.LongStream;
 ///
 /// Thread-safe.
 public final class FaultyCluster implements AutoCloseable {
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     private final FaultyClusterSettings settings;
     private final Path directory;
@@ -68,7 +66,9 @@ public final class FaultyCluster implements AutoCloseable {
                 member.start();
             }
             for (FaultyMember member : members) {
-                awaitFirstStart(member);
+                member.process()
+                        .awaitReady(
+                                member.name(), Polling.NORMAL, new MemberCalls(member)::learnId);
             }
             return this;
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -82,15 +82,6 @@ public final class FaultyCluster implements AutoCloseable {
         command.addAll(List.of("restore", snapshot.toString()));
         command.addAll(identityFlags(member));
         SystemCommand.run(command.toArray(String[]::new));
-    }
-
-    private static void awaitFirstStart(FaultyMember member)
-            throws IOException, InterruptedException {
-        var calls = new MemberCalls(member);
-        Polling.until(START_TIMEOUT, () -> !member.isAlive() || calls.learnId());
-        if (member.id() == 0) {
-            throw new IOException(member + " did not get ready:\n" + member.process().logTail());
-        }
     }
 
     /// Members differ in their file systems, and every second one has the earlier release.

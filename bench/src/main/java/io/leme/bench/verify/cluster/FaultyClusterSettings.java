@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a [FaultyCluster] is made.
+/// The settings of a [FaultyCluster].
 ///
 /// @param snapshotCount log entries between two snapshots of a member's state
 /// @param diskImages whether each member has a [DiskImage]

@@ -183,12 +183,9 @@ public final class FaultyMember implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        ProcessHandle.of(pid())
-                .filter(_ -> isAlive())
-                .ifPresent(running -> {
-                    running.destroyForcibly();
-                    running.onExit().join();
-                });
+        if (isAlive()) {
+            process().kill();
+        }
         connection.close();
         peerProxy.close();
         if (disk.isPresent()) {

@@ -26,16 +26,10 @@ import java.util.List;
 import java.util.Optional;
 
 /// Calls to one member, each with a deadline and without a second attempt.
-public final class MemberCalls {
+public record MemberCalls(FaultyMember member) {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
     private static final Duration STATUS_DEADLINE = Duration.ofMillis(200);
     private static final Duration SNAPSHOT_DEADLINE = Duration.ofSeconds(10);
-
-    private final FaultyMember member;
-
-    public MemberCalls(FaultyMember member) {
-        this.member = member;
-    }
 
     public <Q, R> CallOutcome<R> call(MethodDescriptor<Q, R> method, Q request) {
         return call(method, request, DEADLINE);

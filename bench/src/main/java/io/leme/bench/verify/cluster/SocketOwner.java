@@ -1,19 +1,17 @@
 package io.leme.bench.verify.cluster;
 
+import io.leme.bench.cluster.ProcFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// Finds the process that has opened a TCP connection, in Linux' `/proc`.
 final class SocketOwner {
-    private static final List<Path> TABLES =
-            List.of(Path.of("/proc/self/net/tcp6"), Path.of("/proc/self/net/tcp"));
+    private static final List<String> TABLES = List.of("self/net/tcp6", "self/net/tcp");
     private static final int LOCAL_FIELD = 1;
     private static final int REMOTE_FIELD = 2;
     private static final int INODE_FIELD = 9;
@@ -30,27 +28,21 @@ final class SocketOwner {
         return candidates.filter(pid -> socket.isPresent() && has(pid, socket.get())).findFirst();
     }
 
-    private static Optional<String> inode(Path table, int clientPort, int serverPort) {
+    private static Optional<String> inode(String table, int clientPort, int serverPort) {
         String local = ":%04X".formatted(clientPort);
         String remote = ":%04X".formatted(serverPort);
-        try (Stream<String> lines = Files.lines(table)) {
-            return lines.filter(line -> line.contains(local))
-                    .map(line -> line.strip().split(" +", -1))
-                    .filter(fields -> fields[LOCAL_FIELD].endsWith(local))
-                    .filter(fields -> fields[REMOTE_FIELD].endsWith(remote))
-                    .map(fields -> fields[INODE_FIELD])
-                    .findFirst();
-        } catch (IOException withoutIpv6) {
-            return Optional.empty();
-        }
+        return ProcFiles.read(table)
+                .lines()
+                .filter(line -> line.contains(local))
+                .map(line -> line.strip().split(" +", -1))
+                .filter(fields -> fields[LOCAL_FIELD].endsWith(local))
+                .filter(fields -> fields[REMOTE_FIELD].endsWith(remote))
+                .map(fields -> fields[INODE_FIELD])
+                .findFirst();
     }
 
     private static boolean has(long pid, Path socket) {
-        try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {
-            return descriptors.anyMatch(descriptor -> refersTo(descriptor, socket));
-        } catch (IOException | UncheckedIOException ended) {
-            return false;
-        }
+        return ProcFiles.list(pid + "/fd").stream().anyMatch(each -> refersTo(each, socket));
     }
 
     private static boolean refersTo(Path descriptor, Path socket) {

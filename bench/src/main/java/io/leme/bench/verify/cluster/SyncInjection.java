@@ -1,30 +1,23 @@
 package io.leme.bench.verify.cluster;
 
+import io.leme.bench.cluster.ProcFiles;
 import io.leme.bench.cluster.ServerProcess;
 import io.leme.bench.cluster.SystemCommand;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /// Delays the syncs of a running process, or makes them fail, with `strace`.
-public final class SyncInjection implements AutoCloseable {
+public record SyncInjection(ServerProcess strace) implements AutoCloseable {
     private static final String CALLS = "fsync,fdatasync";
     private static final int CHECK_MILLIS = 5;
 
-    private final ServerProcess strace;
-
-    private SyncInjection(ServerProcess strace) {
-        this.strace = strace;
-    }
-
     /// Whether `strace` is installed, and may trace a process that it has not started.
-    public static boolean isAvailable() throws IOException {
-        Path scope = Path.of("/proc/sys/kernel/yama/ptrace_scope");
+    public static boolean isAvailable() {
+        String scope = ProcFiles.read("sys/kernel/yama/ptrace_scope");
         boolean allowed =
-                !Files.exists(scope)
-                        || Files.readString(scope).startsWith("0")
+                scope.isEmpty()
+                        || scope.startsWith("0")
                         || System.getProperty("user.name").equals("root");
         return allowed && SystemCommand.exists("strace");
     }
@@ -63,11 +56,7 @@ public final class SyncInjection implements AutoCloseable {
     }
 
     private static boolean isTraced(long pid) {
-        try {
-            return !Files.readString(Path.of("/proc/" + pid + "/status")).contains("TracerPid:\t0");
-        } catch (IOException ended) {
-            return false;
-        }
+        return ProcFiles.number(ProcFiles.read(pid + "/status"), "TracerPid") != 0;
     }
 
     @Override

@@ -22,7 +22,7 @@ public record Fault(String target, BooleanSupplier canEnd, Step remedy) {
     }
 
     /// The same fault, which cannot end before that time is over.
-    Fault lasting(Duration least) {
+    public Fault lasting(Duration least) {
         long endNanos = System.nanoTime() + least.toNanos();
         return new Fault(
                 target, () -> System.nanoTime() - endNanos >= 0 && canEnd.getAsBoolean(), remedy);

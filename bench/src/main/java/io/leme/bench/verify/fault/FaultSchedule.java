@@ -2,7 +2,7 @@ package io.leme.bench.verify.fault;
 
 import io.leme.bench.load.Polling;
 import io.leme.bench.verify.FaultSpan;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.RoundRecorder;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /// Begins and ends faults at random, up to three at a time. After many steps it waits until the
 /// system has served, if that is due. So faults last long enough to show a system that is stuck.
@@ -44,14 +43,9 @@ public final class FaultSchedule {
     private final RandomGenerator random;
     private final List<FaultType> deck = new ArrayList<>();
     private final List<ActiveFault> active = new ArrayList<>();
-    private final List<FaultSpan> ended = new ArrayList<>();
-    private final List<PromiseViolation> violations = new ArrayList<>();
     private final Set<String> begunKinds = new HashSet<>();
-    private long longestRecoveryNanos;
-
-    /// @param violations of liveness, and exits of servers
-    public record ScheduleResult(
-            List<FaultSpan> faults, Duration longestRecovery, List<PromiseViolation> violations) {}
+    private final RoundRecorder recorder;
+    private boolean violated;
 
     private record ActiveFault(String kind, Fault fault, long fromNanos) {
         boolean canEnd() {
@@ -69,7 +63,9 @@ public final class FaultSchedule {
             List<FaultType> types,
             SystemUnderFaults system,
             Duration bound,
-            RandomGenerator random) {
+            RandomGenerator random,
+            RoundRecorder recorder) {
+        this.recorder = recorder;
         this.types = List.copyOf(types);
         this.system = system;
         this.bound = bound;
@@ -77,21 +73,16 @@ public final class FaultSchedule {
     }
 
     /// Returns when all faults have ended, and the system has served again.
-    public ScheduleResult run(Duration duration) throws IOException, InterruptedException {
-        return run(duration, Set.of());
-    }
-
-    /// Like [#run], but goes on after the duration until each kind of fault has happened.
-    public ScheduleResult runEveryKind(Duration duration) throws IOException, InterruptedException {
-        return run(duration, types.stream().map(FaultType::name).collect(Collectors.toSet()));
-    }
-
-    private ScheduleResult run(Duration duration, Set<String> requiredKinds)
+    ///
+    /// @param everyKind whether to continue after the duration until each kind has occurred
+    /// @return false if the system has stopped serving, or a server has exited
+    public boolean run(Duration duration, boolean everyKind)
             throws IOException, InterruptedException {
+        var requiredKinds = types.stream().filter(_ -> everyKind).map(FaultType::name).toList();
         long deadline = System.nanoTime() + duration.toNanos();
         try {
             awaitService();
-            while (violations.isEmpty()
+            while (!violated
                     && (System.nanoTime() - deadline < 0
                             || !begunKinds.containsAll(requiredKinds))) {
                 step();
@@ -103,7 +94,7 @@ public final class FaultSchedule {
             }
         }
         awaitService();
-        return new ScheduleResult(ended, Duration.ofNanos(longestRecoveryNanos), violations);
+        return !violated;
     }
 
     /// Each step draws the same numbers, so that the timing of one does not change the next.
@@ -150,7 +141,7 @@ public final class FaultSchedule {
     private void end(ActiveFault fault) throws IOException, InterruptedException {
         active.remove(fault);
         fault.fault().remedy().run();
-        ended.add(
+        recorder.add(
                 new FaultSpan(
                         fault.kind(),
                         fault.fault().target(),
@@ -159,7 +150,7 @@ public final class FaultSchedule {
     }
 
     private void endGracefully() throws IOException, InterruptedException {
-        Polling.Condition allEnded =
+        Polling.Condition<IOException> allEnded =
                 () -> {
                     for (ActiveFault fault : List.copyOf(active)) {
                         if (fault.canEnd()) {
@@ -174,7 +165,7 @@ public final class FaultSchedule {
     /// No fault can be ended yet.
     private void awaitEndOfOutage() throws IOException, InterruptedException {
         long from = System.nanoTime();
-        Polling.Condition over =
+        Polling.Condition<IOException> over =
                 () ->
                         !isWithoutExit()
                                 || system.servedSince(from)
@@ -183,17 +174,17 @@ public final class FaultSchedule {
         awaitBackgroundWork(over);
     }
 
-    private void awaitBackgroundWork(Polling.Condition done)
+    private void awaitBackgroundWork(Polling.Condition<IOException> done)
             throws IOException, InterruptedException {
         Duration longest = bound.multipliedBy(BOUNDS_FOR_BACKGROUND_WORK);
-        if (violations.isEmpty() && !Polling.until(longest, done)) {
+        if (!violated && !Polling.until(longest, done)) {
             addViolation("liveness", "not finished after " + longest.toSeconds() + " s: " + active);
         }
     }
 
     private void awaitService() throws IOException, InterruptedException {
         long from = System.nanoTime();
-        Polling.Condition over =
+        Polling.Condition<IOException> over =
                 () -> !isWithoutExit() || !system.isDue() || system.servedSince(from);
         if (!Polling.until(bound, over)) {
             addViolation(
@@ -201,18 +192,19 @@ public final class FaultSchedule {
                     "no write or no consistent read succeeded for %d s, under the faults %s"
                             .formatted(bound.toSeconds(), active));
         }
-        longestRecoveryNanos = Math.max(longestRecoveryNanos, System.nanoTime() - from);
+        recorder.addRecovery(System.nanoTime() - from);
     }
 
     /// False after any violation.
     private boolean isWithoutExit() throws IOException {
-        if (violations.isEmpty()) {
+        if (!violated) {
             system.unexpectedExit().ifPresent(exit -> addViolation("crash", exit));
         }
-        return violations.isEmpty();
+        return !violated;
     }
 
     private void addViolation(String check, String text) {
-        violations.add(new PromiseViolation(check, System.nanoTime(), text));
+        violated = true;
+        recorder.addViolation(check, text);
     }
 }

@@ -35,29 +35,21 @@ final class MaintenanceFaults {
         }
         FaultyMember next = others.get(random.nextInt(others.size()));
         var request = MoveLeaderRequest.newBuilder().setTargetID(next.id()).build();
+        var calls = new MemberCalls(leader.get());
         return Optional.of(
                 Fault.inBackground(
                         leader.get() + " to " + next,
-                        () -> {
-                            var _ =
-                                    new MemberCalls(leader.get())
-                                            .call(MaintenanceGrpc.getMoveLeaderMethod(), request);
-                        }));
+                        () -> calls.call(MaintenanceGrpc.getMoveLeaderMethod(), request)));
     }
 
     Optional<Fault> defragment(RandomGenerator random) {
         var request = DefragmentRequest.getDefaultInstance();
         return victims.choose(victims.free(), random)
-                .map(member ->
+                .map(MemberCalls::new)
+                .map(calls ->
                         Fault.inBackground(
-                                member,
-                                () -> {
-                                    var _ =
-                                            new MemberCalls(member)
-                                                    .call(
-                                                            MaintenanceGrpc.getDefragmentMethod(),
-                                                            request);
-                                }));
+                                calls.member(),
+                                () -> calls.call(MaintenanceGrpc.getDefragmentMethod(), request)));
     }
 
     Optional<Fault> saveSnapshot(RandomGenerator random) {

@@ -5,11 +5,19 @@ import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Replaces members, one at a time: healthy ones, and those whose files were damaged.
 final class MembershipFaults {
@@ -51,7 +59,7 @@ final class MembershipFaults {
     /// The damaged member may refuse to start, end or fail requests, but give no wrong answer. It
     /// is replaced also if it has not noticed yet, because it could at any later time.
     Optional<Fault> flipBit(Function<FaultyMember, Path> folder, RandomGenerator random)
-            throws IOException, InterruptedException {
+            throws IOException {
         Optional<FaultyMember> victim = claim(random);
         if (victim.isEmpty()) {
             return Optional.empty();
@@ -92,5 +100,54 @@ final class MembershipFaults {
                     work.run();
                     replacing = false;
                 });
+    }
+
+    /// Flips one bit in a file of a stopped member.
+    static final class BitFlip {
+        /// RocksDB's notes for people, and what is written anew at each start.
+        private static final Pattern UNREAD = Pattern.compile("LOG.*|OPTIONS.*|.*\\.(tmp|lock)");
+
+        private BitFlip() {}
+
+        /// @return the file and the place; empty if no file has data
+        static Optional<String> somewhereIn(Path directory, RandomGenerator random)
+                throws IOException {
+            List<Path> files = dataFiles(directory);
+            Collections.shuffle(files, random);
+            for (Path file : files) {
+                byte[] content = Files.readAllBytes(file);
+                int used = withoutPreallocatedEnd(content);
+                if (used > 0) {
+                    int offset = random.nextInt(used);
+                    try (var writable = new RandomAccessFile(file.toFile(), "rwd")) {
+                        writable.seek(offset);
+                        writable.write(content[offset] ^ (1 << random.nextInt(Byte.SIZE)));
+                    }
+                    return Optional.of(
+                            "%s at %d of %d".formatted(file.getFileName(), offset, used));
+                }
+            }
+            return Optional.empty();
+        }
+
+        private static List<Path> dataFiles(Path directory) throws IOException {
+            if (!Files.isDirectory(directory)) {
+                return new ArrayList<>();
+            }
+            try (Stream<Path> all = Files.walk(directory)) {
+                return all.filter(Files::isRegularFile)
+                        .filter(file -> !UNREAD.matcher(file.getFileName().toString()).matches())
+                        .sorted()
+                        .collect(Collectors.toCollection(ArrayList::new));
+            }
+        }
+
+        private static int withoutPreallocatedEnd(byte[] content) {
+            int used = content.length;
+            while (used > 0 && content[used - 1] == 0) {
+                used--;
+            }
+            return used;
+        }
     }
 }

@@ -14,17 +14,9 @@ import java.util.stream.Stream;
 
 /// Cuts and delays the links between members. Clients go on reaching all members, so that one that
 /// is cut off can give wrong answers.
-final class NetworkFaults {
+record NetworkFaults(FaultyCluster cluster, Victims victims) {
     /// A round trip stays below half of the election timeout, because Raft needs that to be live.
     private static final int ELECTION_TIMEOUT_IN_LONGEST_DELAYS = 5;
-
-    private final FaultyCluster cluster;
-    private final Victims victims;
-
-    NetworkFaults(FaultyCluster cluster, Victims victims) {
-        this.cluster = cluster;
-        this.victims = victims;
-    }
 
     Optional<Fault> isolate(RandomGenerator random) {
         List<FaultyMember> order = shuffled(random);

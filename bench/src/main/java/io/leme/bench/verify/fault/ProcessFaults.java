@@ -10,20 +10,12 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// Kills, stops and pauses members, and sets their clocks.
-final class ProcessFaults {
+record ProcessFaults(StoreUnderTest store, Victims victims) {
     private static final List<Duration> CLOCK_OFFSETS =
             List.of(Duration.ofSeconds(5), Duration.ofHours(1), Duration.ofDays(400));
 
     /// A member reads the offset of its clock once a second.
     private static final Duration CLOCK_DELAY = Duration.ofMillis(1500);
-
-    private final StoreUnderTest store;
-    private final Victims victims;
-
-    ProcessFaults(StoreUnderTest store, Victims victims) {
-        this.store = store;
-        this.victims = victims;
-    }
 
     Optional<Fault> kill(RandomGenerator random) throws IOException, InterruptedException {
         return victims.affectOne(random, ProcessFaults::killUntilRemedy);
@@ -33,7 +25,7 @@ final class ProcessFaults {
         return victims.affectAll(ProcessFaults::killUntilRemedy);
     }
 
-    private static Fault.Step killUntilRemedy(FaultyMember member) throws InterruptedException {
+    private static Fault.Step killUntilRemedy(FaultyMember member) {
         member.process().kill();
         return member::start;
     }

@@ -9,19 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/// Chooses the members that faults affect: the leader in half of the cases, because most is at
-/// stake there.
-final class Victims {
-    private final FaultyCluster cluster;
+/// Chooses the members that faults affect. Half of the choices are the leader, whose failure is the
+/// most likely to expose a bug.
+record Victims(FaultyCluster cluster) {
 
     /// A fault of a member that was claimed for it.
     interface MemberFault {
         /// @return the remedy
         Fault.Step begin(FaultyMember member) throws IOException, InterruptedException;
-    }
-
-    Victims(FaultyCluster cluster) {
-        this.cluster = cluster;
     }
 
     /// The members that no fault has claimed.

@@ -1,6 +1,6 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.gateway.ConfigMapCall.Answer;
 import io.leme.bench.verify.gateway.ConfigMapCall.Intent;
 import io.leme.bench.verify.gateway.ConfigMapCall.Verb;
@@ -25,18 +25,18 @@ final class ConfigMapCallCheck {
     static final String NAME = "linearizability";
 
     private final GatewayHistory history;
-    private final ConfigMapTimeline timeline;
-    private final List<PromiseViolation> violations = new ArrayList<>();
+    private final ConfigMapRevisions revisions;
+    private final List<GuaranteeViolation> violations = new ArrayList<>();
 
     /// The revision of each write that has taken effect.
     private final Map<ConfigMapCall, Long> effects = new HashMap<>();
 
     private ConfigMapCallCheck(GatewayHistory history) {
         this.history = history;
-        this.timeline = new ConfigMapTimeline(history.committed().configMaps());
+        this.revisions = new ConfigMapRevisions(history.committed().configMaps());
     }
 
-    static List<PromiseViolation> violations(GatewayHistory history) {
+    static List<GuaranteeViolation> violations(GatewayHistory history) {
         var check = new ConfigMapCallCheck(history);
         check.findWriters();
         check.placeCalls();
@@ -61,11 +61,11 @@ final class ConfigMapCallCheck {
                 effects.put(writer.get(), change.revision());
             } else if (!change.name().equals("kube-root-ca.crt")) {
                 violations.add(
-                        new PromiseViolation(
+                        new GuaranteeViolation(
                                 NAME,
                                 change.nanos(),
                                 "no request explains %s after %s"
-                                        .formatted(change, timeline.before(change))));
+                                        .formatted(change, revisions.before(change))));
             }
         }
     }
@@ -78,7 +78,7 @@ final class ConfigMapCallCheck {
     }
 
     private Intent intentOf(StoredChange<ConfigMapState> change) {
-        long replaced = timeline.before(change).map(ConfigMapState::version).orElse(0L);
+        long replaced = revisions.before(change).map(ConfigMapState::version).orElse(0L);
         Verb writes = replaced == 0 ? Verb.CREATE : Verb.UPDATE;
         return new Intent(
                 change.state().isPresent() ? writes : Verb.DELETE,
@@ -100,7 +100,7 @@ final class ConfigMapCallCheck {
             OptionalLong revision = place(call, least);
             if (revision.isEmpty()) {
                 violations.add(
-                        new PromiseViolation(
+                        new GuaranteeViolation(
                                 NAME,
                                 call.returned(),
                                 "no revision from %d on explains %s".formatted(least, call)));
@@ -117,10 +117,10 @@ final class ConfigMapCallCheck {
             case UNKNOWN ->
                     effects.containsKey(call) ? placeWrite(call, least) : OptionalLong.of(least);
             case REFUSED -> OptionalLong.of(least);
-            case NOT_FOUND -> timeline.first(least, all -> !all.containsKey(name));
-            case ALREADY_EXISTS -> timeline.first(least, all -> all.containsKey(name));
+            case NOT_FOUND -> revisions.first(least, all -> !all.containsKey(name));
+            case ALREADY_EXISTS -> revisions.first(least, all -> all.containsKey(name));
             case CONFLICT ->
-                    timeline.first(
+                    revisions.first(
                             least,
                             all ->
                                     all.containsKey(name)
@@ -132,10 +132,10 @@ final class ConfigMapCallCheck {
         String name = call.intent().name();
         return switch (call.intent().verb()) {
             case GET ->
-                    timeline.first(
+                    revisions.first(
                             least, all -> Objects.equals(all.get(name), call.read().get(name)));
             case LIST ->
-                    call.version() >= least && timeline.at(call.version()).equals(call.read())
+                    call.version() >= least && revisions.at(call.version()).equals(call.read())
                             ? OptionalLong.of(call.version())
                             : OptionalLong.empty();
             case CREATE, UPDATE ->

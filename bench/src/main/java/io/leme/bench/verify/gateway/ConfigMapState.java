@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 ///
 /// @param value unique to the write that has stored it
 /// @param color its label, by which some watches select
-public record ConfigMapState(String name, long version, String value, String color) {
+record ConfigMapState(String name, long version, String value, String color) {
     /// As a gateway has served it.
-    public static ConfigMapState of(JsonNode object) {
+    static ConfigMapState of(JsonNode object) {
         return of(object, object.at("/metadata/resourceVersion").asLong());
     }
 
-    public static ConfigMapState of(JsonNode object, long version) {
+    static ConfigMapState of(JsonNode object, long version) {
         return new ConfigMapState(
                 object.at("/metadata/name").asText(),
                 version,
@@ -23,7 +23,7 @@ public record ConfigMapState(String name, long version, String value, String col
     }
 
     /// The items of a list, by name.
-    public static Map<String, ConfigMapState> itemsOf(JsonNode list) {
+    static Map<String, ConfigMapState> itemsOf(JsonNode list) {
         return list.path("items")
                 .valueStream()
                 .map(ConfigMapState::of)

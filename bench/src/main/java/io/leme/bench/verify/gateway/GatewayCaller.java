@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /// Sends the requests of one user to one gateway.
 ///
 /// Thread-safe.
-public final class GatewayCaller {
+final class GatewayCaller {
     /// A client then gives up, and goes on with other requests while the fault lasts.
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -37,11 +37,10 @@ public final class GatewayCaller {
     private final GatewayRecording recording;
     private volatile Duration timeout = TIMEOUT;
 
-    /// @param gateway its name in reports
-    public GatewayCaller(
-            String gateway, URI url, HttpClient http, String token, GatewayRecording recording) {
-        this.gateway = gateway;
-        this.url = url;
+    GatewayCaller(
+            FaultyGateway gateway, HttpClient http, String token, GatewayRecording recording) {
+        this.gateway = gateway.toString();
+        this.url = gateway.url();
         this.http = http;
         this.token = token;
         this.recording = recording;
@@ -71,7 +70,7 @@ public final class GatewayCaller {
         ApiAnswer answer = exchange(request);
         boolean slow = answer.returned() - answer.invoked() >= TIMEOUT.toNanos();
         timeout = slow ? PATIENT_TIMEOUT : TIMEOUT;
-        recording.timeline().add(answer.invoked(), answer.returned(), answer.isDecided());
+        recording.latencies().add(answer.invoked(), answer.returned(), answer.isDecided());
         if (answer.isUnexpected()) {
             recording.addViolation(
                     "answers",

@@ -1,14 +1,14 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// All checks of a history.
-public final class GatewayChecks {
+final class GatewayChecks {
     private GatewayChecks() {}
 
-    public static List<PromiseViolation> violations(GatewayHistory history) {
+    static List<GuaranteeViolation> violations(GatewayHistory history) {
         return Stream.of(
                         ConfigMapCallCheck.violations(history),
                         ListWatchCheck.violations(history),

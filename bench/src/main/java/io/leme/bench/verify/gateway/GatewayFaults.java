@@ -28,7 +28,7 @@ record GatewayFaults(List<FaultyGateway> gateways) {
     /// A gateway that is cut from one member gets no further fault, so that it reaches some member
     /// of every quorum.
     private Optional<Fault> begin(GatewayFaultKind kind, RandomGenerator random)
-            throws IOException, InterruptedException {
+            throws IOException {
         List<FaultyGateway> free =
                 gateways.stream()
                         .filter(each ->
@@ -51,9 +51,9 @@ record GatewayFaults(List<FaultyGateway> gateways) {
                 });
     }
 
-    private static Fault kill(FaultyGateway victim) throws InterruptedException {
+    private static Fault kill(FaultyGateway victim) {
         victim.process().kill();
-        return claim(victim, Duration.ZERO, victim::start);
+        return claim(victim, Duration.ZERO, victim.server()::restart);
     }
 
     private static Fault pause(FaultyGateway victim) throws IOException {
@@ -85,14 +85,14 @@ record GatewayFaults(List<FaultyGateway> gateways) {
     }
 
     private static Fault claim(FaultyGateway victim, Duration atLeast, Fault.Step remedy) {
-        long earliestEnd = System.nanoTime() + atLeast.toNanos();
+
         victim.setClaimed(true);
-        return new Fault(
-                victim.toString(),
-                () -> System.nanoTime() - earliestEnd >= 0,
-                () -> {
-                    remedy.run();
-                    victim.setClaimed(false);
-                });
+        return Fault.of(
+                        victim,
+                        () -> {
+                            remedy.run();
+                            victim.setClaimed(false);
+                        })
+                .lasting(atLeast);
     }
 }

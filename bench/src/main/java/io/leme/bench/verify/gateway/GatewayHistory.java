@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// All that was recorded in a round.
+/// The requests, responses and committed changes of a round.
 public record GatewayHistory(
         Committed committed,
         List<ConfigMapCall> calls,

@@ -1,7 +1,6 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.LatencyTimeline;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.RoundRecorder;
 import io.leme.bench.verify.gateway.ConfigMapCall.Answer;
 import io.leme.bench.verify.gateway.GatewayHistory.Committed;
 import io.leme.bench.verify.gateway.TightenedRule.RuleProbe;
@@ -14,22 +13,16 @@ import java.util.Map;
 /// Collects what the clients see.
 ///
 /// Thread-safe.
-public final class GatewayRecording {
-    private final LatencyTimeline timeline = new LatencyTimeline();
+final class GatewayRecording extends RoundRecorder {
     private final List<ConfigMapCall> calls = new ArrayList<>();
     private final List<ListAndWatch> watches = new ArrayList<>();
     private final List<Tightening> tightenings = new ArrayList<>();
     private final List<RuleProbe> probes = new ArrayList<>();
-    private final List<PromiseViolation> violations = new ArrayList<>();
 
     /// When the latest served request was sent, by gateway.
     private final Map<String, Long> writes = new HashMap<>();
 
     private final Map<String, Long> reads = new HashMap<>();
-
-    public LatencyTimeline timeline() {
-        return timeline;
-    }
 
     synchronized void add(String gateway, ConfigMapCall call) {
         calls.add(call);
@@ -55,10 +48,6 @@ public final class GatewayRecording {
         probes.add(probe);
     }
 
-    synchronized void addViolation(String check, String text) {
-        violations.add(new PromiseViolation(check, System.nanoTime(), text));
-    }
-
     /// The highest level of a rule that was acknowledged before a time; 0 if none was.
     synchronized int levelAt(TightenedRule rule, long nanos) {
         return tightenings.reversed().stream()
@@ -69,7 +58,7 @@ public final class GatewayRecording {
     }
 
     /// Whether a gateway has served a write and a consistent read that were sent after this time.
-    public synchronized boolean servedSince(String gateway, long nanos) {
+    synchronized boolean servedSince(String gateway, long nanos) {
         return writes.getOrDefault(gateway, nanos) > nanos
                 && reads.getOrDefault(gateway, nanos) > nanos;
     }
@@ -79,12 +68,7 @@ public final class GatewayRecording {
         return calls.stream().mapToLong(ConfigMapCall::version).max().orElse(0);
     }
 
-    /// Those that clients have noticed by themselves.
-    public synchronized List<PromiseViolation> violations() {
-        return List.copyOf(violations);
-    }
-
-    public synchronized GatewayHistory history(Committed committed) {
+    synchronized GatewayHistory history(Committed committed) {
         return new GatewayHistory(
                 committed,
                 List.copyOf(calls),

@@ -1,7 +1,7 @@
 package io.leme.bench.verify.gateway;
 
+import io.leme.bench.load.Polling;
 import io.leme.bench.verify.FaultCampaign;
-import io.leme.bench.verify.PromiseViolation;
 import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyClusterSettings;
@@ -10,15 +10,23 @@ import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.fault.FaultSchedule;
 import io.leme.bench.verify.fault.FaultType;
 import io.leme.bench.verify.fault.StoreFaults;
+import io.leme.bench.verify.fault.SystemUnderFaults;
 import io.leme.bench.verify.gateway.GatewayHistory.Committed;
+import io.leme.common.lifecycle.Closer;
+import io.leme.machinery.pki.ClientTls;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /// A round on two gateways and three members.
@@ -35,6 +43,8 @@ public record GatewayRound(
         implements FaultCampaign.Round {
     private static final int MEMBERS = 3;
 
+    private record Tokens(String administrator, String tenant) {}
+
     public GatewayRound {
         javaOptions = List.copyOf(javaOptions);
         memberFaults = Set.copyOf(memberFaults);
@@ -47,32 +57,84 @@ public record GatewayRound(
         var settings =
                 FaultyClusterSettings.plain(StoreUnderTest.leme(javaOptions, List.of()), MEMBERS);
         try (var cluster = FaultyCluster.start(settings, directory);
-                var pair = new GatewayPair();
+                var closer = new Closer();
                 var changes = new StoreChangeRecorder(urls(cluster))) {
-            pair.start(javaOptions, urls(cluster), directory);
+            var tokens = new Tokens(UUID.randomUUID().toString(), UUID.randomUUID().toString());
+            List<FaultyGateway> gateways = start(urls(cluster), tokens, directory, closer);
             var random = new SplittableRandom(seed);
             var recording = new GatewayRecording();
             var system =
                     new GatewayAvailability(
-                            cluster,
-                            new StoreFaults(cluster, directory),
-                            pair.gateways(),
-                            recording);
-            FaultSchedule.ScheduleResult result;
+                            cluster, new StoreFaults(cluster, directory), gateways, recording);
+
             try (var traffic =
-                    new GatewayTraffic(pair.connect(recording), recording, random.split())) {
-                result = runFaults(system, traffic, duration, random.split());
+                    new GatewayTraffic(
+                            connect(gateways, tokens, recording, closer),
+                            recording,
+                            random.split())) {
+                runFaults(system, traffic, duration, random.split());
             }
             GatewayHistory history = recording.history(changes.finish(bound));
-            return List.of(report(seed, result, recording, history, directory));
+            GatewayChecks.violations(history).forEach(recording::add);
+            if (recording.hasViolations()) {
+                history.write(directory.resolve("history.log"));
+            }
+            return List.of(
+                    recording.report(
+                            seed,
+                            describe(history),
+                            () -> GatewayAnomaly.injectAll(history, random)));
         }
+    }
+
+    /// Starts `g1` and `g2`, and returns when both are ready.
+    private List<FaultyGateway> start(
+            List<URI> members, Tokens tokens, Path directory, Closer closer)
+            throws IOException, InterruptedException {
+        List<String> users =
+                List.of(
+                        tokens.administrator + ",administrator,1,system:masters",
+                        tokens.tenant + "," + GatewayTraffic.TENANT + ",2");
+        List<String> flags =
+                List.of(
+                        "--token-auth-file=" + Files.write(directory.resolve("tokens.csv"), users),
+                        "--service-cluster-ip-range=" + GatewayTraffic.SERVICE_NETWORK);
+        var g1 =
+                closer.add(new FaultyGateway(directory.resolve("g1"), members, javaOptions, flags));
+        g1.copyKeysTo(directory.resolve("g2"));
+        var g2 =
+                closer.add(new FaultyGateway(directory.resolve("g2"), members, javaOptions, flags));
+        g1.server().awaitReady();
+        g2.server().awaitReady();
+        return List.of(g1, g2);
+    }
+
+    /// Uses the JDK's client, which can cancel one request of a connection when it times out.
+    private static List<GatewayTraffic.Callers> connect(
+            List<FaultyGateway> gateways, Tokens tokens, GatewayRecording recording, Closer closer)
+            throws IOException {
+        var builder = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY);
+        try {
+            var authorities = gateways.getFirst().server().endpoint().trust().authorities();
+            builder.sslContext(ClientTls.of(authorities, Optional.empty()));
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
+        HttpClient http = builder.build();
+        closer.add("HTTP client", http::shutdownNow);
+        return gateways.stream()
+                .map(each ->
+                        new GatewayTraffic.Callers(
+                                new GatewayCaller(each, http, tokens.administrator, recording),
+                                new GatewayCaller(each, http, tokens.tenant, recording)))
+                .toList();
     }
 
     private static List<URI> urls(FaultyCluster cluster) {
         return cluster.members().stream().map(member -> member.address().clientUrl()).toList();
     }
 
-    private FaultSchedule.ScheduleResult runFaults(
+    private void runFaults(
             GatewayAvailability system,
             GatewayTraffic traffic,
             Duration duration,
@@ -82,42 +144,14 @@ public record GatewayRound(
         types.addAll(new GatewayFaults(system.gateways()).types(gatewayFaults));
         traffic.prepare(bound);
         traffic.start(rate);
-        FaultSchedule.ScheduleResult result =
-                new FaultSchedule(types, system, bound, random).run(duration);
-        if (!result.violations().isEmpty()) {
-            return result;
+        if (new FaultSchedule(types, system, bound, random, system.recording())
+                .run(duration, false)) {
+            system.awaitAll(bound);
+            traffic.requireWatchesToCatchUp(bound);
         }
-        List<PromiseViolation> idle = system.awaitAll(bound);
-        traffic.requireWatchesToCatchUp(bound);
-        return new FaultSchedule.ScheduleResult(result.faults(), result.longestRecovery(), idle);
     }
 
-    private static RoundReport report(
-            long seed,
-            FaultSchedule.ScheduleResult result,
-            GatewayRecording recording,
-            GatewayHistory history,
-            Path directory)
-            throws IOException {
-        List<PromiseViolation> violations = new ArrayList<>(result.violations());
-        violations.addAll(recording.violations());
-        violations.addAll(GatewayChecks.violations(history));
-        if (!violations.isEmpty()) {
-            history.write(directory.resolve("history.log"));
-        }
-        return new RoundReport(
-                seed,
-                describe(history),
-                recording.timeline(),
-                result.faults(),
-                result.longestRecovery(),
-                violations,
-                violations.isEmpty()
-                        ? GatewayLie.plantAll(history, new SplittableRandom(seed))
-                        : List.of());
-    }
-
-    /// With how much each check had to check.
+    /// Includes the amount of data that the checks covered.
     private static String describe(GatewayHistory history) {
         Committed stored = history.committed();
         return "2 gateways (writes: %d config map, %d service, %d pod, %d rule; %d events)"
@@ -127,5 +161,54 @@ public record GatewayRound(
                         stored.pods().size(),
                         history.tightenings().size(),
                         history.watches().stream().mapToInt(watch -> watch.events().size()).sum());
+    }
+
+    /// Reports to the fault schedule whether the gateways are serving. One gateway that serves is
+    /// enough, because the other one may be waiting for a silent member.
+    record GatewayAvailability(
+            FaultyCluster cluster,
+            StoreFaults faults,
+            List<FaultyGateway> gateways,
+            GatewayRecording recording)
+            implements SystemUnderFaults {
+        @Override
+        public boolean isDue() {
+            return faults.allowService()
+                    && gateways.stream()
+                            .anyMatch(each -> !each.isClaimed() && each.server().isReady());
+        }
+
+        @Override
+        public boolean servedSince(long nanos) {
+            return gateways.stream()
+                    .anyMatch(each -> recording.servedSince(each.toString(), nanos));
+        }
+
+        @Override
+        public Optional<String> unexpectedExit() throws IOException {
+            return cluster.supervise()
+                    .or(() ->
+                            gateways.stream()
+                                    .filter(each -> !each.isClaimed() && !each.process().isAlive())
+                                    .map(each -> each + " has exited:\n" + each.process().logTail())
+                                    .findFirst());
+        }
+
+        /// After the last fault, each gateway has to serve once it has started.
+        void awaitAll(Duration bound) throws IOException, InterruptedException {
+            long from = System.nanoTime();
+
+            for (FaultyGateway each : gateways) {
+                each.server().awaitReady();
+                if (!Polling.until(bound, () -> recording.servedSince(each.toString(), from))) {
+                    recording.addViolation(
+                            "liveness",
+                            each
+                                    + " has not served for "
+                                    + bound.toSeconds()
+                                    + " s without faults");
+                }
+            }
+        }
     }
 }

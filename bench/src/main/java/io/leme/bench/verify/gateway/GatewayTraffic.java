@@ -1,6 +1,7 @@
 package io.leme.bench.verify.gateway;
 
 import io.leme.bench.load.Polling;
+import io.leme.bench.verify.ClientThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,14 +13,14 @@ import java.util.random.RandomGenerator;
 
 /// Runs all clients. Most of them stay with one gateway, so that a fault of the other one does not
 /// hold them up.
-public final class GatewayTraffic implements AutoCloseable {
+final class GatewayTraffic implements AutoCloseable {
     /// The user whose role is tightened.
-    public static final String TENANT = "tenant";
+    static final String TENANT = "tenant";
 
     static final String ADDRESS_PREFIX = "10.96.0.";
 
     /// Small, so that the addresses that services get by chance collide too.
-    public static final String SERVICE_NETWORK = ADDRESS_PREFIX + "0/27";
+    static final String SERVICE_NETWORK = ADDRESS_PREFIX + "0/27";
 
     private static final int CONFIG_MAP_CLIENTS = 2;
     private static final int WATCH_CLIENTS = 3;
@@ -32,25 +33,21 @@ public final class GatewayTraffic implements AutoCloseable {
     private final List<Callers> gateways;
     private final GatewayRecording recording;
     private final SplittableRandom random;
-    private final List<Thread> threads = new ArrayList<>();
+    private final ClientThreads threads;
     private final List<ListWatchClient> watchers = new ArrayList<>();
 
     /// The users of one gateway.
-    public record Callers(GatewayCaller administrator, GatewayCaller tenant) {}
+    record Callers(GatewayCaller administrator, GatewayCaller tenant) {}
 
-    private interface ClientStep {
-        void run() throws InterruptedException;
-    }
-
-    public GatewayTraffic(
-            List<Callers> gateways, GatewayRecording recording, SplittableRandom random) {
+    GatewayTraffic(List<Callers> gateways, GatewayRecording recording, SplittableRandom random) {
         this.gateways = List.copyOf(gateways);
         this.recording = recording;
         this.random = random;
+        this.threads = new ClientThreads(recording);
     }
 
     /// Creates the namespaces, the rules and the quota.
-    public void prepare(Duration bound) throws IOException, InterruptedException {
+    void prepare(Duration bound) throws IOException, InterruptedException {
         for (String namespace :
                 List.of(
                         ConfigMapClient.NAMESPACE,
@@ -74,7 +71,7 @@ public final class GatewayTraffic implements AutoCloseable {
         GatewayCaller caller = gateways.getFirst().administrator();
         for (Map.Entry<String, String> each : objects.entrySet()) {
             var last = new AtomicReference<ApiAnswer>();
-            Polling.Condition exists =
+            Polling.Condition<IOException> exists =
                     () -> {
                         ApiAnswer answer = caller.send("POST", each.getKey(), each.getValue());
                         last.set(answer);
@@ -87,7 +84,7 @@ public final class GatewayTraffic implements AutoCloseable {
     }
 
     /// @param rate the most requests in a second
-    public void start(int rate) {
+    void start(int rate) {
         Duration pause = Duration.ofSeconds((long) PACED_CLIENTS * gateways.size()).dividedBy(rate);
         gateways.forEach(each -> startClientsOf(each, pause));
         List<GatewayCaller> all = gateways.stream().map(Callers::administrator).toList();
@@ -117,30 +114,17 @@ public final class GatewayTraffic implements AutoCloseable {
     }
 
     /// @param pause on average
-    private void repeat(Duration pause, ClientStep step) {
+    private void repeat(Duration pause, ClientThreads.Step step) {
         RandomGenerator pauses = random.split();
-        threads.add(
-                Thread.ofVirtual()
-                        .name("verify-client")
-                        .start(() -> {
-                            try {
-                                while (true) {
-                                    Thread.sleep(
-                                            Duration.ofNanos(
-                                                    pauses.nextLong(1 + 2 * pause.toNanos())));
-                                    step.run();
-                                }
-                            } catch (InterruptedException _) {
-                                Thread.currentThread().interrupt();
-                            } catch (RuntimeException broken) {
-                                recording.addViolation("answers", "a client has failed: " + broken);
-                            }
-                        }));
+        threads.repeat(() -> {
+            Thread.sleep(Duration.ofNanos(pauses.nextLong(1 + 2 * pause.toNanos())));
+            step.run();
+        });
     }
 
     /// Waits until each watch has passed all that was written so far, so that one that has gone
     /// silent is noticed too.
-    public void requireWatchesToCatchUp(Duration bound) throws IOException, InterruptedException {
+    void requireWatchesToCatchUp(Duration bound) throws IOException, InterruptedException {
         long newest = recording.newestVersion();
         if (!Polling.until(
                 bound, () -> watchers.stream().allMatch(each -> each.reached() >= newest))) {
@@ -150,14 +134,8 @@ public final class GatewayTraffic implements AutoCloseable {
 
     /// Returns when all requests are recorded.
     @Override
-    public void close() {
-        threads.forEach(Thread::interrupt);
-        try {
-            for (Thread each : threads) {
-                each.join();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+    public void close() throws InterruptedException {
+        threads.interrupt();
+        threads.stop();
     }
 }

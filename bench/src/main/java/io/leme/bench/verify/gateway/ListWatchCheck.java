@@ -1,6 +1,6 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.gateway.ListAndWatch.SeenEvent;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -14,14 +14,14 @@ final class ListWatchCheck {
     static final String NAME = "watches";
 
     private final List<StoredChange<ConfigMapState>> changes;
-    private final ConfigMapTimeline timeline;
+    private final ConfigMapRevisions revisions;
 
     private ListWatchCheck(List<StoredChange<ConfigMapState>> changes) {
         this.changes = changes;
-        this.timeline = new ConfigMapTimeline(changes);
+        this.revisions = new ConfigMapRevisions(changes);
     }
 
-    static List<PromiseViolation> violations(GatewayHistory history) {
+    static List<GuaranteeViolation> violations(GatewayHistory history) {
         var check = new ListWatchCheck(history.committed().configMaps());
         return history.watches().stream()
                 .flatMap(watch ->
@@ -29,7 +29,7 @@ final class ListWatchCheck {
                                 .listProblem(watch)
                                 .or(() -> check.eventProblem(watch))
                                 .map(text ->
-                                        new PromiseViolation(
+                                        new GuaranteeViolation(
                                                 NAME,
                                                 watch.nanos(),
                                                 "the list at version %d with color '%s' %s"
@@ -42,7 +42,7 @@ final class ListWatchCheck {
     }
 
     private Optional<String> listProblem(ListAndWatch watch) {
-        Map<String, ConfigMapState> stored = new HashMap<>(timeline.at(watch.version()));
+        Map<String, ConfigMapState> stored = new HashMap<>(revisions.at(watch.version()));
         stored.values().removeIf(each -> !selects(watch, each));
         return stored.equals(watch.items())
                 ? Optional.empty()
@@ -76,7 +76,7 @@ final class ListWatchCheck {
     /// An object that leaves the selection is reported as deleted, in its earlier state.
     private Optional<SeenEvent> eventOf(StoredChange<ConfigMapState> change, ListAndWatch watch) {
         Optional<ConfigMapState> before =
-                timeline.before(change).filter(each -> selects(watch, each));
+                revisions.before(change).filter(each -> selects(watch, each));
         return change.state()
                 .filter(each -> selects(watch, each))
                 .map(now -> new SeenEvent(before.isPresent() ? "MODIFIED" : "ADDED", now))

@@ -1,6 +1,6 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.gateway.TightenedRule.RuleProbe;
 import io.leme.bench.verify.gateway.TightenedRule.Tightening;
 import java.time.Duration;
@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// Checks that a revoked right and a stricter policy hold on every gateway within the bound.
-public final class RuleBoundCheck {
+final class RuleBoundCheck {
     /// From the acknowledgement of a rule to the first request that it has to refuse.
-    public static final Duration BOUND = Duration.ofSeconds(10);
+    static final Duration BOUND = Duration.ofSeconds(10);
 
     static final String NAME = "rules";
 
     private RuleBoundCheck() {}
 
-    static List<PromiseViolation> violations(GatewayHistory history) {
+    static List<GuaranteeViolation> violations(GatewayHistory history) {
         return history.probes().stream()
                 .filter(RuleProbe::allowed)
                 .flatMap(probe ->
@@ -26,7 +26,7 @@ public final class RuleBoundCheck {
                                         Duration.ofNanos(probe.invoked() - rule.acknowledged()))
                                 .filter(age -> age.compareTo(BOUND) > 0)
                                 .map(age ->
-                                        new PromiseViolation(
+                                        new GuaranteeViolation(
                                                 NAME,
                                                 probe.invoked(),
                                                 "%s was allowed %d ms after it was forbidden"

@@ -7,9 +7,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Tightens a role and an admission policy level by level, and asks the gateways for what the
-/// earlier levels have allowed.
-final class RuleClient {
+/// Makes a role and an admission policy stricter step by step, and sends requests that only their
+/// earlier versions allowed.
+record RuleClient(GatewayRecording recording, RandomGenerator random) {
     static final String NAMESPACE = "rules";
 
     private static final String ROLES =
@@ -20,14 +20,6 @@ final class RuleClient {
 
     /// By how many levels a role can be out of date and still allow a probe.
     private static final int NAMES_OF_A_ROLE = 60;
-
-    private final GatewayRecording recording;
-    private final RandomGenerator random;
-
-    RuleClient(GatewayRecording recording, RandomGenerator random) {
-        this.recording = recording;
-        this.random = random;
-    }
 
     /// The rules at level 0 and their bindings, by the paths of their collections.
     static Map<String, String> objects() {

@@ -1,6 +1,6 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,8 +16,8 @@ final class ScarcityChecks {
 
     private ScarcityChecks() {}
 
-    static List<PromiseViolation> allocationViolations(GatewayHistory history) {
-        List<PromiseViolation> violations = new ArrayList<>();
+    static List<GuaranteeViolation> allocationViolations(GatewayHistory history) {
+        List<GuaranteeViolation> violations = new ArrayList<>();
         Map<String, Set<String>> services = new TreeMap<>();
         for (StoredChange<Set<String>> change : history.committed().services()) {
             change.applyTo(services);
@@ -25,7 +25,7 @@ final class ScarcityChecks {
                 if (!other.equals(change.name())
                         && !Collections.disjoint(values, change.state().orElse(Set.of()))) {
                     violations.add(
-                            new PromiseViolation(
+                            new GuaranteeViolation(
                                     ALLOCATIONS,
                                     change.nanos(),
                                     "%s, while %s has %s".formatted(change, other, values)));
@@ -35,15 +35,15 @@ final class ScarcityChecks {
         return violations;
     }
 
-    static List<PromiseViolation> quotaViolations(GatewayHistory history) {
-        List<PromiseViolation> violations = new ArrayList<>();
+    static List<GuaranteeViolation> quotaViolations(GatewayHistory history) {
+        List<GuaranteeViolation> violations = new ArrayList<>();
         Map<String, Integer> cpus = new TreeMap<>();
         for (StoredChange<Integer> change : history.committed().pods()) {
             change.applyTo(cpus);
             int sum = cpus.values().stream().mapToInt(Integer::intValue).sum();
             if (cpus.size() > GatewayHistory.MAX_PODS || sum > GatewayHistory.MAX_CPUS) {
                 violations.add(
-                        new PromiseViolation(
+                        new GuaranteeViolation(
                                 QUOTA,
                                 change.nanos(),
                                 "at revision %d the pods request %s"

@@ -5,9 +5,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Competes with other clients for what is scarce: a few addresses and node ports, and the quota of
-/// a namespace. The checks need only what the store has committed.
-final class ScarcityClient {
+/// Competes with other clients for cluster IPs, node ports and the quota of a namespace. It records
+/// nothing, because the checks use what the store has committed.
+record ScarcityClient(GatewayCaller caller, RandomGenerator random) {
     static final String NAMESPACE = "scarce";
 
     private static final String PATH = "/api/v1/namespaces/" + NAMESPACE;
@@ -17,14 +17,6 @@ final class ScarcityClient {
     private static final int NAMED_NODE_PORTS = 16;
     private static final int PODS = 2 * GatewayHistory.MAX_PODS;
     private static final int MAX_CPUS_OF_A_POD = 3;
-
-    private final GatewayCaller caller;
-    private final RandomGenerator random;
-
-    ScarcityClient(GatewayCaller caller, RandomGenerator random) {
-        this.caller = caller;
-        this.random = random;
-    }
 
     /// The quota, by the path of its collection.
     static Map<String, String> objects() {

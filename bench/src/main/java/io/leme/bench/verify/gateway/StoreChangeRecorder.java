@@ -26,9 +26,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
-/// Records the changes of the campaign's objects by a watch of the store itself, past the gateways
-/// and their links.
-public final class StoreChangeRecorder implements AutoCloseable {
+/// Records the changes of the campaign's objects by watching the store directly.
+final class StoreChangeRecorder implements AutoCloseable {
     private static final String ROOT = "/registry/";
     private static final String CONFIG_MAPS =
             ROOT + "configmaps/" + ConfigMapClient.NAMESPACE + "/";
@@ -42,7 +41,7 @@ public final class StoreChangeRecorder implements AutoCloseable {
     private final List<StoredChange<Integer>> pods = new ArrayList<>();
     private final CompletableFuture<Committed> committed = new CompletableFuture<>();
 
-    public StoreChangeRecorder(List<URI> members) {
+    StoreChangeRecorder(List<URI> members) {
         store =
                 LemeClient.builder()
                         .endpoints(members.stream().map(URI::toString).toArray(String[]::new))
@@ -56,7 +55,7 @@ public final class StoreChangeRecorder implements AutoCloseable {
     /// All changes up to now.
     ///
     /// @throws IOException if the store does not deliver them in time
-    public Committed finish(Duration bound) throws IOException, InterruptedException {
+    Committed finish(Duration bound) throws IOException, InterruptedException {
         Polling.until(bound, this::markEnd);
         try {
             return committed.get(bound.toMillis(), TimeUnit.MILLISECONDS);

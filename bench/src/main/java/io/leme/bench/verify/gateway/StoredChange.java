@@ -7,9 +7,9 @@ import java.util.Optional;
 ///
 /// @param nanos when the recorder has heard of it
 /// @param state what the checks need of the object; empty for a deletion
-public record StoredChange<T>(long revision, long nanos, String name, Optional<T> state) {
+record StoredChange<T>(long revision, long nanos, String name, Optional<T> state) {
     /// Applies it to the states of all objects.
-    public void applyTo(Map<String, T> states) {
+    void applyTo(Map<String, T> states) {
         state.ifPresentOrElse(present -> states.put(name, present), () -> states.remove(name));
     }
 }

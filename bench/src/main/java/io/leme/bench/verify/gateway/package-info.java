@@ -1,9 +1,9 @@
-/// `leme bench verify gateway`: two gateways on three members, under faults of members, of gateways
-/// and of the links between them.
+/// The campaign on two gateways and three members, with faults of members, gateways and the links
+/// between them.
 ///
-/// `client` sends requests and records them in a `history`, together with the changes that the
-/// store has committed. `check` compares the two. That the store itself keeps its promises is the
-/// subject of the store's campaign.
+/// [GatewayHistory] has the responses that clients received and the changes that the store
+/// committed, and [GatewayChecks] compares the two. A version is a resourceVersion. The store
+/// itself is assumed to be correct, because it has its own campaign.
 @NullMarked
 package io.leme.bench.verify.gateway;
 

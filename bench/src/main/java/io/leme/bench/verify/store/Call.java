@@ -3,9 +3,8 @@ package io.leme.bench.verify.store;
 import io.leme.bench.verify.cluster.CallOutcome;
 
 /// A request and its outcome. A request that has failed may still take effect, at any later time.
-public record Call<Q, R>(
-        String member, long invoked, long returned, Q request, CallOutcome<R> outcome) {
-    public <R2> Call<Q, R2> withOutcome(CallOutcome<R2> other) {
+record Call<Q, R>(String member, long invoked, long returned, Q request, CallOutcome<R> outcome) {
+    <R2> Call<Q, R2> withOutcome(CallOutcome<R2> other) {
         return new Call<>(member, invoked, returned, request, other);
     }
 

@@ -6,8 +6,8 @@ import java.util.List;
 /// The events of one revision.
 ///
 /// @param receivedNanos when the watch that records all revisions got them
-public record Commit(long revision, List<Event> events, long receivedNanos) {
-    public Commit {
+record Commit(long revision, List<Event> events, long receivedNanos) {
+    Commit {
         events = List.copyOf(events);
     }
 }

@@ -69,7 +69,7 @@ final class CommitRecorder {
         broken |= response.getCompactRevision() > 0;
         if (broken) {
             recording.add(
-                    Promise.WATCHES.broken(
+                    Guarantee.WATCHES.broken(
                             now,
                             "after revision %d, a watch of all keys at %s got {%s}"
                                     .formatted(

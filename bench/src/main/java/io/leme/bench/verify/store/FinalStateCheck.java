@@ -1,7 +1,7 @@
 package io.leme.bench.verify.store;
 
 import io.leme.bench.load.Polling;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
@@ -36,23 +36,23 @@ final class FinalStateCheck {
         this.bound = bound;
     }
 
-    Optional<PromiseViolation> run() throws IOException, InterruptedException {
+    Optional<GuaranteeViolation> run() throws IOException, InterruptedException {
         for (FaultyMember member : cluster.members()) {
             var calls = new MemberCalls(member);
             if (!Polling.until(
                     bound, () -> cluster.supervise().isEmpty() && calls.read(false).isAnswered())) {
                 return broken(
-                        Promise.LIVENESS,
+                        Guarantee.LIVENESS,
                         cluster.supervise()
                                 .orElse(member + " does not serve after the last fault"));
             }
         }
         if (!Polling.until(bound, this::hasNoLeases)) {
-            return broken(Promise.LEASES, "leases that nobody renews do not expire");
+            return broken(Guarantee.LEASES, "leases that nobody renews do not expire");
         }
         // A request whose client has given up may still be applied, so a difference has to last.
         if (!Polling.until(bound, this::membersEqualHistory)) {
-            return broken(Promise.EQUAL_MEMBERS, difference);
+            return broken(Guarantee.EQUAL_MEMBERS, difference);
         }
         return Optional.empty();
     }
@@ -102,7 +102,7 @@ final class FinalStateCheck {
                 });
     }
 
-    private static Optional<PromiseViolation> broken(Promise promise, String text) {
-        return Optional.of(promise.broken(System.nanoTime(), text));
+    private static Optional<GuaranteeViolation> broken(Guarantee guarantee, String text) {
+        return Optional.of(guarantee.broken(System.nanoTime(), text));
     }
 }

@@ -10,8 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/// A lease in the hands of its client, which notes what it is promised and told. Closing it records
-/// that.
+/// Renews or revokes one lease, and tracks the responses. Closing it records them.
 final class HeldLease implements AutoCloseable {
     /// The shortest that etcd grants with its default election timeout.
     static final Duration TIME_TO_LIVE = Duration.ofSeconds(2);

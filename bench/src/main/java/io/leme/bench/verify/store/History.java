@@ -13,13 +13,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/// All that was recorded on one cluster.
+/// The requests, responses and revisions that were recorded on one cluster.
 ///
 /// @param base all keys before the clients began
 /// @param commits the revisions after the base, in order
 /// @param kvCalls puts, ranges and deletions as transactions of one request, and transactions
 /// @param compactions with their revisions
-public record History(
+record History(
         RangeResponse base,
         List<Commit> commits,
         List<Call<TxnRequest, TxnResponse>> kvCalls,
@@ -27,7 +27,7 @@ public record History(
         List<WatchRecord> watches,
         List<LeaseLife> leases) {
 
-    public History {
+    History {
         commits = List.copyOf(commits);
         kvCalls = List.copyOf(kvCalls);
         compactions = List.copyOf(compactions);
@@ -35,20 +35,20 @@ public record History(
         leases = List.copyOf(leases);
     }
 
-    public long baseRevision() {
+    long baseRevision() {
         return base.getHeader().getRevision();
     }
 
-    public long lastRevision() {
+    long lastRevision() {
         return baseRevision() + commits.size();
     }
 
-    public Commit commit(long revision) {
+    Commit commit(long revision) {
         return commits.get(Math.toIntExact(revision - baseRevision() - 1));
     }
 
     /// The highest revision that a compaction may have reached by that time.
-    public long compactedBy(long nanos) {
+    long compactedBy(long nanos) {
         return compactions.stream()
                 .filter(call -> call.invoked() - nanos < 0)
                 .mapToLong(Call::request)
@@ -56,22 +56,22 @@ public record History(
                 .orElse(0);
     }
 
-    public History withKvCalls(List<Call<TxnRequest, TxnResponse>> others) {
+    History withKvCalls(List<Call<TxnRequest, TxnResponse>> others) {
         return new History(base, commits, others, compactions, watches, leases);
     }
 
-    public History withWatches(List<WatchRecord> others) {
+    History withWatches(List<WatchRecord> others) {
         return new History(base, commits, kvCalls, compactions, others, leases);
     }
 
-    public History withLeases(List<LeaseLife> others) {
+    History withLeases(List<LeaseLife> others) {
         return new History(base, commits, kvCalls, compactions, watches, others);
     }
 
     /// Writes revisions and calls in the order of time, for whoever looks into a violation.
     ///
     /// @param originNanos the time 0 of the file
-    public void write(Path file, long originNanos) throws IOException {
+    void write(Path file, long originNanos) throws IOException {
         Stream<Map.Entry<Long, Object>> lines =
                 Stream.concat(
                         commits.stream().map(commit -> Map.entry(commit.receivedNanos(), commit)),

@@ -1,6 +1,6 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.RangeResponse;
 import java.util.List;
@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Runs all checks of a history.
-public final class HistoryChecks {
+final class HistoryChecks {
     private HistoryChecks() {}
 
-    public static List<PromiseViolation> violations(History history) {
+    static List<GuaranteeViolation> violations(History history) {
         var keys = new RecordedKeySpace(history);
-        var sightings = new Sightings(history);
+        var firstSeen = new FirstSeenTimes(history);
         return Stream.of(
-                        new LinearizabilityCheck(history, keys, sightings).run(),
+                        new LinearizabilityCheck(history, keys, firstSeen).run(),
                         new WatchCheck(history, keys).run(),
-                        new LeaseCheck(history, keys, sightings).run())
+                        new LeaseCheck(history, keys, firstSeen).run())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -26,7 +26,7 @@ public final class HistoryChecks {
     /// may have expired since the restore, each with a revision of its own.
     ///
     /// @param leastRevision which the snapshot has to contain
-    public static Optional<PromiseViolation> restoreViolation(
+    static Optional<GuaranteeViolation> restoreViolation(
             History history, long leastRevision, RangeResponse restored) {
         var keys = new RecordedKeySpace(history);
         long revision = restored.getHeader().getRevision();
@@ -43,7 +43,7 @@ public final class HistoryChecks {
             }
         }
         return Optional.of(
-                Promise.SNAPSHOTS.broken(
+                Guarantee.SNAPSHOTS.broken(
                         System.nanoTime(),
                         "no revision from %d on had the restored keys: %s"
                                 .formatted(least, MessageText.of(restored))));

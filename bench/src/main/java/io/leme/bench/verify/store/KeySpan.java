@@ -1,26 +1,27 @@
 package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
+import io.leme.bench.load.Loads;
 import java.util.Comparator;
 import java.util.NavigableMap;
 
 /// A key or a range of keys, as etcd's requests name them.
-public record KeySpan(ByteString key, ByteString end) {
+record KeySpan(ByteString key, ByteString end) {
     static final Comparator<ByteString> ORDER = ByteString.unsignedLexicographicalComparator();
 
     private static final ByteString UNBOUNDED = KeyLayout.bytes("\0");
 
-    public static final KeySpan ALL = new KeySpan(UNBOUNDED, UNBOUNDED);
+    static final KeySpan ALL = new KeySpan(UNBOUNDED, UNBOUNDED);
 
-    public static KeySpan of(ByteString key) {
+    static KeySpan of(ByteString key) {
         return new KeySpan(key, ByteString.EMPTY);
     }
 
-    public static KeySpan ofPrefix(String prefix) {
-        return new KeySpan(KeyLayout.bytes(prefix), KeyLayout.endOf(prefix));
+    static KeySpan ofPrefix(String prefix) {
+        return new KeySpan(KeyLayout.bytes(prefix), Loads.endOfPrefix(KeyLayout.bytes(prefix)));
     }
 
-    public boolean contains(ByteString other) {
+    boolean contains(ByteString other) {
         if (end.isEmpty()) {
             return key.equals(other);
         }

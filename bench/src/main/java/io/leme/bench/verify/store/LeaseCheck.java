@@ -1,7 +1,7 @@
 package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.TxnRequest;
@@ -21,15 +21,15 @@ import java.util.stream.Collectors;
 final class LeaseCheck {
     private final History history;
     private final RecordedKeySpace keys;
-    private final Sightings sightings;
+    private final FirstSeenTimes firstSeen;
     private final Map<Long, LeaseLife> leases;
     private final Set<Long> ended = new HashSet<>();
-    private final List<PromiseViolation> violations = new ArrayList<>();
+    private final List<GuaranteeViolation> violations = new ArrayList<>();
 
-    LeaseCheck(History history, RecordedKeySpace keys, Sightings sightings) {
+    LeaseCheck(History history, RecordedKeySpace keys, FirstSeenTimes firstSeen) {
         this.history = history;
         this.keys = keys;
-        this.sightings = sightings;
+        this.firstSeen = firstSeen;
         this.leases =
                 history.leases().stream()
                         .collect(Collectors.toMap(LeaseLife::id, Function.identity()));
@@ -44,7 +44,7 @@ final class LeaseCheck {
                         && KeySpan.ofPrefix(KeyLayout.LEASED).contains(key));
     }
 
-    List<PromiseViolation> run() {
+    List<GuaranteeViolation> run() {
         for (Commit commit : history.commits()) {
             if (commit.events().getFirst().getType() == Event.EventType.PUT) {
                 checkPut(commit);
@@ -70,7 +70,7 @@ final class LeaseCheck {
 
     private void checkEnd(Commit commit) {
         long before = commit.revision() - 1;
-        long seen = sightings.firstNanos(commit.revision());
+        long seen = firstSeen.firstNanos(commit.revision());
         long id =
                 keys.at(before, commit.events().getFirst().getKv().getKey())
                         .map(KeyValue::getLease)
@@ -131,7 +131,7 @@ final class LeaseCheck {
                     .filter(holder -> !holder.getKey().equals(key))
                     .ifPresent(holder ->
                             violations.add(
-                                    Promise.LOCKS.broken(
+                                    Guarantee.LOCKS.broken(
                                             call.returned(),
                                             holder.getKey().toStringUtf8()
                                                     + " held the lock when "
@@ -147,11 +147,10 @@ final class LeaseCheck {
     }
 
     private static String early(LeaseLife lease, long nanos) {
-        return (lease.promisedUntil() - nanos) / 1_000_000
-                + " ms before the time that was promised";
+        return (lease.promisedUntil() - nanos) / 1_000_000 + " ms before its TTL expired";
     }
 
     private void report(long nanos, long lease, String text) {
-        violations.add(Promise.LEASES.broken(nanos, "lease %d %s".formatted(lease, text)));
+        violations.add(Guarantee.LEASES.broken(nanos, "lease %d %s".formatted(lease, text)));
     }
 }

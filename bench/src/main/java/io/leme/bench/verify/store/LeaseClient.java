@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /// Uses one lease after the other: for keys, or for the lock. Each is revoked or left to expire.
-final class LeaseClient {
+record LeaseClient(RoamingCaller caller, Recording recording, RandomGenerator random) {
     private static final int KEYS = 16;
     private static final int MAX_STEPS = 12;
     private static final Duration STEP = Duration.ofMillis(150);
@@ -24,16 +24,6 @@ final class LeaseClient {
 
     /// The others wait for the whole time to live of a lock that is abandoned.
     private static final int LOCKS_FOR_ONE_ABANDONED = 30;
-
-    private final RoamingCaller caller;
-    private final Recording recording;
-    private final RandomGenerator random;
-
-    LeaseClient(RoamingCaller caller, Recording recording, RandomGenerator random) {
-        this.caller = caller;
-        this.recording = recording;
-        this.random = random;
-    }
 
     /// Attaches keys, also those of other leases, and renews: early, or just when the time is up.
     void holdKeys() {

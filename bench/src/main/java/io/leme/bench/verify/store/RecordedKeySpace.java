@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// The keys at each revision of a history, by its events.
-public final class RecordedKeySpace {
+final class RecordedKeySpace {
     private final NavigableMap<ByteString, NavigableMap<Long, Event>> versions =
             new TreeMap<>(KeySpan.ORDER);
 
-    public RecordedKeySpace(History history) {
+    RecordedKeySpace(History history) {
         for (KeyValue kv : history.base().getKvsList()) {
             add(history.baseRevision(), Event.newBuilder().setKv(kv).build());
         }
@@ -29,7 +29,7 @@ public final class RecordedKeySpace {
     }
 
     /// In the order of keys.
-    public List<KeyValue> at(long revision, KeySpan span) {
+    List<KeyValue> at(long revision, KeySpan span) {
         var found = new ArrayList<KeyValue>();
         for (NavigableMap<Long, Event> ofKey : span.select(versions).values()) {
             Map.Entry<Long, Event> latest = ofKey.floorEntry(revision);
@@ -40,7 +40,7 @@ public final class RecordedKeySpace {
         return found;
     }
 
-    public Optional<KeyValue> at(long revision, ByteString key) {
+    Optional<KeyValue> at(long revision, ByteString key) {
         return at(revision, KeySpan.of(key)).stream().findFirst();
     }
 }

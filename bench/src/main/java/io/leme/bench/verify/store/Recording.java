@@ -1,7 +1,6 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.verify.LatencyTimeline;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.RoundRecorder;
 import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.TxnRequest;
@@ -14,15 +13,13 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Collects the history while the clients run.
 ///
 /// Thread-safe.
-public final class Recording {
+final class Recording extends RoundRecorder {
     private final RangeResponse base;
-    private final LatencyTimeline timeline = new LatencyTimeline();
     private final Queue<Commit> commits = new ConcurrentLinkedQueue<>();
     private final Queue<Call<TxnRequest, TxnResponse>> kvCalls = new ConcurrentLinkedQueue<>();
     private final Queue<Call<Long, CompactionResponse>> compactions = new ConcurrentLinkedQueue<>();
     private final Queue<WatchRecord> watches = new ConcurrentLinkedQueue<>();
     private final Queue<LeaseLife> leases = new ConcurrentLinkedQueue<>();
-    private final Queue<PromiseViolation> violations = new ConcurrentLinkedQueue<>();
     private final AtomicLong values = new AtomicLong();
     private final AtomicLong seenRevision;
     private volatile long recordedRevision;
@@ -31,13 +28,13 @@ public final class Recording {
     private volatile boolean spaceExceeded;
 
     /// @param base all keys before the clients begin
-    public Recording(RangeResponse base) {
+    Recording(RangeResponse base) {
         this.base = base;
         this.recordedRevision = baseRevision();
         this.seenRevision = new AtomicLong(baseRevision());
     }
 
-    public History history() {
+    History history() {
         return new History(
                 base,
                 List.copyOf(commits),
@@ -47,29 +44,20 @@ public final class Recording {
                 List.copyOf(leases));
     }
 
-    public LatencyTimeline timeline() {
-        return timeline;
-    }
-
-    /// Those that are found before the history is checked.
-    public List<PromiseViolation> violations() {
-        return List.copyOf(violations);
-    }
-
     /// Whether a write and a linearizable read have succeeded that were sent after this time.
-    public boolean servedSince(long nanos) {
+    boolean servedSince(long nanos) {
         return lastWriteInvoked - nanos > 0 && lastReadInvoked - nanos > 0;
     }
 
     /// Whether a write was refused for lack of space since the last call.
-    public boolean takeSpaceExceeded() {
+    boolean takeSpaceExceeded() {
         boolean was = spaceExceeded;
         spaceExceeded = false;
         return was;
     }
 
     /// Whether the events of all revisions that clients have seen are recorded.
-    public boolean isComplete() {
+    boolean isComplete() {
         return recordedRevision >= seenRevision();
     }
 
@@ -127,9 +115,5 @@ public final class Recording {
 
     void add(LeaseLife lease) {
         leases.add(lease);
-    }
-
-    void add(PromiseViolation violation) {
-        violations.add(violation);
     }
 }

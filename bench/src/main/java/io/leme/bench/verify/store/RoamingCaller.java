@@ -16,9 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/// The way of one client to the cluster. It stays with a member for some calls, and turns to a
-/// random one after a failure, so that requests keep arriving at members that are paused or cut
-/// off.
+/// Sends the calls of one client. It switches to a random member after a failure and from time to
+/// time, so that paused and isolated members keep receiving requests.
 final class RoamingCaller {
     /// The time that a member that hangs costs a client.
     private static final Duration DEADLINE = Duration.ofMillis(1500);
@@ -47,7 +46,7 @@ final class RoamingCaller {
         long invoked = System.nanoTime();
         CallOutcome<R> outcome = new MemberCalls(member).call(method, request, DEADLINE);
         var call = new Call<>(member.name(), invoked, System.nanoTime(), request, outcome);
-        recording.timeline().add(invoked, call.returned(), outcome.isAnswered());
+        recording.latencies().add(invoked, call.returned(), outcome.isAnswered());
         if (!outcome.isAnswered() || random.nextInt(MEAN_CALLS_AT_ONE_MEMBER) == 0) {
             member = anyMember();
         }

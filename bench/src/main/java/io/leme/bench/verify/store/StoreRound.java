@@ -1,7 +1,6 @@
 package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.FaultCampaign;
-import io.leme.bench.verify.PromiseViolation;
 import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.cluster.CallOutcome;
 import io.leme.bench.verify.cluster.FaultyCluster;
@@ -18,7 +17,6 @@ import io.leme.wire.rpc.RangeResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -114,44 +112,32 @@ public record StoreRound(
                         faults.types(kinds),
                         new StoreAvailability(cluster, faults, recording),
                         bound,
-                        random.split());
-        FaultSchedule.ScheduleResult result;
-        var violations = new ArrayList<PromiseViolation>();
+                        random.split(),
+                        recording);
         try (var traffic = new Traffic(cluster, recording, rate, random.split())) {
-            result =
-                    everyKind && origin.isEmpty()
-                            ? schedule.runEveryKind(duration)
-                            : schedule.run(duration);
+            boolean served = schedule.run(duration, everyKind && origin.isEmpty());
             traffic.stop();
-            violations.addAll(result.violations());
-            if (violations.isEmpty()) {
-                new FinalStateCheck(cluster, recording, bound).run().ifPresent(violations::add);
+            if (served) {
+                new FinalStateCheck(cluster, recording, bound).run().ifPresent(recording::add);
             }
         }
         History history = recording.history();
-        violations.addAll(recording.violations());
+
         // A cluster that has stopped serving may have left the last revisions unrecorded.
-        if (violations.isEmpty() || recording.isComplete()) {
-            violations.addAll(HistoryChecks.violations(history));
+        if (!recording.hasViolations() || recording.isComplete()) {
+            HistoryChecks.violations(history).forEach(recording::add);
         }
         origin.flatMap(run ->
                         HistoryChecks.restoreViolation(
                                 run.history(),
                                 run.snapshot().orElseThrow().leastRevision(),
                                 history.base()))
-                .ifPresent(violations::add);
-        if (!violations.isEmpty()) {
-            history.write(directory.resolve("history.log"), recording.timeline().startNanos());
+                .ifPresent(recording::add);
+        if (recording.hasViolations()) {
+            history.write(directory.resolve("history.log"), recording.latencies().startNanos());
         }
-        var report =
-                new RoundReport(
-                        seed,
-                        describe(cluster.settings()) + (origin.isPresent() ? ", restored" : ""),
-                        recording.timeline(),
-                        result.faults(),
-                        result.longestRecovery(),
-                        violations,
-                        violations.isEmpty() ? Lie.plantAll(history, random) : List.of());
+        String title = describe(cluster.settings()) + (origin.isPresent() ? ", restored" : "");
+        var report = recording.report(seed, title, () -> StoreAnomaly.injectAll(history, random));
         return new ClusterRun(report, history, faults.snapshot());
     }
 
@@ -167,7 +153,7 @@ public record StoreRound(
         return settings.size() == 1 ? "1 member" : settings.size() + " members";
     }
 
-    /// Tells the schedule of faults what the clients of a store were served.
+    /// Reports to the fault schedule whether the store is serving.
     record StoreAvailability(FaultyCluster cluster, StoreFaults faults, Recording recording)
             implements SystemUnderFaults {
         @Override
@@ -175,7 +161,8 @@ public record StoreRound(
             return faults.allowService();
         }
 
-        /// Ends the alarm of a disk that is no longer full, because it stays until an operator does.
+        /// Ends the alarm of a disk that is no longer full, because it stays until an operator
+        /// does.
         @Override
         public boolean servedSince(long nanos) {
             if (recording.takeSpaceExceeded()) {

@@ -1,5 +1,6 @@
 package io.leme.bench.verify.store;
 
+import io.leme.bench.verify.ClientThreads;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.CompactionResponse;
@@ -7,17 +8,12 @@ import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
-/// All clients of a round, from their start to their stop.
-public final class Traffic implements AutoCloseable {
+/// Runs all clients of a round on a store.
+final class Traffic implements AutoCloseable {
     /// Many clients share the rate, because most of them wait for a member that is paused or cut
     /// off.
     private static final Duration KV_PAUSE = Duration.ofMillis(100);
@@ -31,36 +27,31 @@ public final class Traffic implements AutoCloseable {
     private final FaultyCluster cluster;
     private final Recording recording;
     private final SplittableRandom seeds;
-    private final List<Thread> clients = new ArrayList<>();
-    private final Thread recorder;
-    private volatile boolean stopped;
-    private volatile @Nullable RuntimeException failure;
-
-    private interface Action {
-        void run() throws InterruptedException;
-    }
+    private final ClientThreads clients;
+    private final ClientThreads recorder;
 
     /// Starts the clients.
     ///
     /// @param rate the most requests for keys in a second
-    public Traffic(FaultyCluster cluster, Recording recording, int rate, SplittableRandom seeds) {
+    Traffic(FaultyCluster cluster, Recording recording, int rate, SplittableRandom seeds) {
         this.cluster = cluster;
         this.recording = recording;
         this.seeds = seeds;
-        this.recorder =
-                repeat(new CommitRecorder(caller(), recording)::followOneMember, () -> false);
+        this.clients = new ClientThreads(recording);
+        this.recorder = new ClientThreads(recording);
+        recorder.repeat(new CommitRecorder(caller(), recording)::followOneMember);
         start(Math.ceilDiv(rate, (int) Duration.ofSeconds(1).dividedBy(KV_PAUSE)), this::kvClient);
         start(LEASE_CLIENTS, () -> new LeaseClient(caller(), recording, seeds.split())::holdKeys);
         start(LOCK_CLIENTS, () -> new LeaseClient(caller(), recording, seeds.split())::holdLock);
         start(
                 WATCH_CLIENTS,
                 () ->
-                        new WatchClient(caller(), recording, seeds.split(), () -> stopped)
+                        new WatchClient(caller(), recording, seeds.split(), clients::isStopped)
                                 ::watchOnOneStream);
         start(1, this::compactionClient);
     }
 
-    private Action kvClient() {
+    private ClientThreads.Step kvClient() {
         RoamingCaller caller = caller();
         var requests = new RandomKvRequests(recording, seeds.split());
         return () -> {
@@ -72,13 +63,13 @@ public final class Traffic implements AutoCloseable {
         };
     }
 
-    private Action compactionClient() {
+    private ClientThreads.Step compactionClient() {
         RoamingCaller caller = caller();
         RandomGenerator random = seeds.split();
         return () -> {
             caller.pause(COMPACTION_INTERVAL);
             long revision = recording.recordedRevision() - random.nextInt(MAX_REVISIONS_KEPT);
-            if (revision > recording.baseRevision() && !stopped) {
+            if (revision > recording.baseRevision() && !clients.isStopped()) {
                 var request =
                         CompactionRequest.newBuilder()
                                 .setRevision(revision)
@@ -100,45 +91,20 @@ public final class Traffic implements AutoCloseable {
         return new RoamingCaller(cluster, recording, seeds.split());
     }
 
-    private void start(int count, Supplier<Action> client) {
+    private void start(int count, Supplier<ClientThreads.Step> client) {
         for (int i = 0; i < count; i++) {
-            clients.add(repeat(client.get(), () -> stopped));
+            clients.repeat(client.get());
         }
-    }
-
-    private Thread repeat(Action action, BooleanSupplier done) {
-        return Thread.ofVirtual()
-                .start(() -> {
-                    try {
-                        while (!done.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
-                            action.run();
-                        }
-                    } catch (InterruptedException closed) {
-                        Thread.currentThread().interrupt();
-                    } catch (RuntimeException e) {
-                        failure = e;
-                    }
-                });
     }
 
     /// Lets each client finish what it does. Revisions are recorded until [#close].
-    public void stop() throws InterruptedException {
-        stopped = true;
-        for (Thread client : clients) {
-            LockSupport.unpark(client);
-        }
-        for (Thread client : clients) {
-            client.join();
-        }
-        if (failure != null) {
-            throw new IllegalStateException("a client has failed: " + failure, failure);
-        }
+    void stop() throws InterruptedException {
+        clients.stop();
     }
 
     @Override
     public void close() {
-        stopped = true;
-        clients.forEach(Thread::interrupt);
+        clients.interrupt();
         recorder.interrupt();
     }
 }

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Turns single requests into transactions, and looks into transactions.
-public final class Transactions {
+final class Transactions {
     private Transactions() {}
 
-    public static TxnRequest of(RequestOp.Builder only) {
+    static TxnRequest of(RequestOp.Builder only) {
         return TxnRequest.newBuilder().addSuccess(only).build();
     }
 
-    public static TxnResponse of(ResponseHeader header, ResponseOp.Builder only) {
+    static TxnResponse of(ResponseHeader header, ResponseOp.Builder only) {
         return TxnResponse.newBuilder()
                 .setHeader(header)
                 .setSucceeded(true)
@@ -26,7 +26,7 @@ public final class Transactions {
     }
 
     /// The request of a transaction that is one range and nothing else.
-    public static Optional<RangeRequest> onlyRange(TxnRequest request) {
+    static Optional<RangeRequest> onlyRange(TxnRequest request) {
         return request.getCompareCount() == 0
                         && request.getSuccessCount() == 1
                         && request.getSuccess(0).hasRequestRange()
@@ -35,13 +35,13 @@ public final class Transactions {
     }
 
     /// The requests of all branches, also of nested transactions.
-    public static Stream<RequestOp> requests(TxnRequest request) {
+    static Stream<RequestOp> requests(TxnRequest request) {
         return Stream.concat(request.getSuccessList().stream(), request.getFailureList().stream())
                 .flatMap(op -> op.hasRequestTxn() ? requests(op.getRequestTxn()) : Stream.of(op));
     }
 
     /// Whether the response says that a revision was made.
-    public static boolean hasWritten(TxnResponse response) {
+    static boolean hasWritten(TxnResponse response) {
         return response.getResponsesList().stream()
                 .anyMatch(op ->
                         op.hasResponsePut()
@@ -49,7 +49,7 @@ public final class Transactions {
                                 || (op.hasResponseTxn() && hasWritten(op.getResponseTxn())));
     }
 
-    public static TxnResponse withoutHeaders(TxnResponse response) {
+    static TxnResponse withoutHeaders(TxnResponse response) {
         TxnResponse.Builder bare = response.toBuilder().clearHeader();
         for (ResponseOp.Builder op : bare.getResponsesBuilderList()) {
             switch (op.getResponseCase()) {

@@ -20,14 +20,14 @@ import java.util.Optional;
 
 /// A model of the response and the changes of a transaction in etcd's API, for the requests that
 /// the clients of a round send. It shares no code with the store.
-public final class TxnModel {
+final class TxnModel {
     private final RecordedKeySpace keys;
     private final long revision;
     private final List<Event> events = new ArrayList<>();
 
     /// @param response without headers
     /// @param events of the next revision; none if the transaction changes nothing
-    public record Effect(TxnResponse response, List<Event> events) {}
+    record Effect(TxnResponse response, List<Event> events) {}
 
     private TxnModel(RecordedKeySpace keys, long revision) {
         this.keys = keys;
@@ -35,7 +35,7 @@ public final class TxnModel {
     }
 
     /// Runs the transaction on the keys of a revision.
-    public static Effect run(TxnRequest request, RecordedKeySpace keys, long revision) {
+    static Effect run(TxnRequest request, RecordedKeySpace keys, long revision) {
         var model = new TxnModel(keys, revision);
         return new Effect(model.txn(request), model.events);
     }

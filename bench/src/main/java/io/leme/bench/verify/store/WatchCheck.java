@@ -1,6 +1,6 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.WatchCreateRequest;
@@ -12,20 +12,13 @@ import java.util.stream.LongStream;
 /// Checks that each watch got the events that it selects: all, once, in order, and those of one
 /// revision in one response. A progress notification comes after all events up to its revision, and
 /// a watch ends as compacted only if it is.
-final class WatchCheck {
-    private final History history;
-    private final RecordedKeySpace keys;
+record WatchCheck(History history, RecordedKeySpace keys) {
 
-    WatchCheck(History history, RecordedKeySpace keys) {
-        this.history = history;
-        this.keys = keys;
-    }
-
-    List<PromiseViolation> run() {
+    List<GuaranteeViolation> run() {
         return history.watches().stream().flatMap(watch -> violation(watch).stream()).toList();
     }
 
-    private Optional<PromiseViolation> violation(WatchRecord watch) {
+    private Optional<GuaranteeViolation> violation(WatchRecord watch) {
         WatchCreateRequest request = watch.request();
         long created = watch.deliveries().getFirst().response().getHeader().getRevision();
         long next = request.getStartRevision() > 0 ? request.getStartRevision() : created + 1;
@@ -45,7 +38,7 @@ final class WatchCheck {
                                         MessageText.of(request),
                                         watch.member(),
                                         MessageText.of(delivery.response()));
-                return Optional.of(Promise.WATCHES.broken(delivery.receivedNanos(), text));
+                return Optional.of(Guarantee.WATCHES.broken(delivery.receivedNanos(), text));
             }
             next = Math.max(next, reached + 1);
         }

@@ -16,7 +16,11 @@ import java.util.stream.LongStream;
 
 /// Opens streams with a few random watches each, asks for their progress, and records all
 /// responses.
-final class WatchClient {
+record WatchClient(
+        RoamingCaller caller,
+        Recording recording,
+        RandomGenerator random,
+        BooleanSupplier stopped) {
     private static final int MAX_WATCHES = 3;
     private static final int MAX_STREAM_MILLIS = 6000;
     private static final int MAX_REVISIONS_BACK = 1000;
@@ -25,22 +29,6 @@ final class WatchClient {
 
     /// The id in a response to a request for progress, which is meant for all watches.
     private static final long ALL_WATCHES = -1;
-
-    private final RoamingCaller caller;
-    private final Recording recording;
-    private final RandomGenerator random;
-    private final BooleanSupplier stopped;
-
-    WatchClient(
-            RoamingCaller caller,
-            Recording recording,
-            RandomGenerator random,
-            BooleanSupplier stopped) {
-        this.caller = caller;
-        this.recording = recording;
-        this.random = random;
-        this.stopped = stopped;
-    }
 
     void watchOnOneStream() throws InterruptedException {
         FaultyMember member = caller.anyMember();

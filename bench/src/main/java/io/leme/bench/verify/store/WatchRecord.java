@@ -6,10 +6,10 @@ import java.util.List;
 
 /// One watch at one member, with its responses in order, from the one that confirms its creation.
 /// They include the progress notifications of its stream.
-public record WatchRecord(String member, WatchCreateRequest request, List<Delivery> deliveries) {
-    public record Delivery(long receivedNanos, WatchResponse response) {}
+record WatchRecord(String member, WatchCreateRequest request, List<Delivery> deliveries) {
+    record Delivery(long receivedNanos, WatchResponse response) {}
 
-    public WatchRecord {
+    WatchRecord {
         deliveries = List.copyOf(deliveries);
     }
 }

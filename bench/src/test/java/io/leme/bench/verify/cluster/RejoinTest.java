@@ -121,7 +121,7 @@ class RejoinTest {
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void aWipedMemberRejoinsWithOneCopy() throws Exception {
         processes.get(WIPED).close();
-        DataDirectory.delete(directory(WIPED));
+        DurableFiles.deleteTree(directory(WIPED));
         var keys = KeyGenerator.withDifferentValues("hot/", 10_000, WRITTEN_VALUE_BYTES);
         Measurement writes;
         try (var others = connect(WIPED);
@@ -209,7 +209,7 @@ class RejoinTest {
                 MemberDirectory.mark(home, start.settings());
             }
         }
-        DataDirectory.delete(source);
+        DurableFiles.deleteTree(source);
     }
 
     private LinkProxy.Route route(int clientPort, int server) {
@@ -278,7 +278,7 @@ class RejoinTest {
         return Files.readAllLines(log(member)).stream().filter(line -> line.contains(text)).count();
     }
 
-    private void await(String what, Polling.Condition condition) throws Exception {
+    private void await(String what, Polling.Condition<IOException> condition) throws Exception {
         assertThat(Polling.until(PATIENCE, condition)).as(what).isTrue();
         report(what);
     }

@@ -3,7 +3,9 @@ package io.leme.bench.verify.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.verify.FaultSpan;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
+import io.leme.bench.verify.RoundRecorder;
+import io.leme.bench.verify.RoundReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +43,8 @@ class FaultScheduleTest {
     void aSystemThatDoesNotServeWhileItShouldViolatesLiveness() throws Exception {
         system.servesUnderFaults = false;
 
-        assertThat(schedule().run(Duration.ofMinutes(1)).violations())
-                .extracting(PromiseViolation::check)
+        assertThat(run(Duration.ofMinutes(1), false).violations())
+                .extracting(GuaranteeViolation::check)
                 .containsExactly("liveness");
         assertThat(system.faults).isZero();
     }
@@ -52,7 +54,7 @@ class FaultScheduleTest {
         system.servesUnderFaults = false;
         system.dueUnderFaults = false;
 
-        FaultSchedule.ScheduleResult result = schedule().runEveryKind(Duration.ZERO);
+        RoundReport result = run(Duration.ZERO, true);
 
         assertThat(result.violations()).isEmpty();
         assertThat(result.faults()).extracting(FaultSpan::kind).containsExactlyInAnyOrder("a", "b");
@@ -63,18 +65,21 @@ class FaultScheduleTest {
     void anUnexpectedExitEndsTheSchedule() throws Exception {
         system.exitUnderFaults = Optional.of("m1 has exited");
 
-        assertThat(schedule().run(Duration.ofMinutes(1)).violations())
-                .extracting(PromiseViolation::text)
+        assertThat(run(Duration.ofMinutes(1), false).violations())
+                .extracting(GuaranteeViolation::text)
                 .containsExactly("m1 has exited");
     }
 
-    private FaultSchedule schedule() {
+    private RoundReport run(Duration duration, boolean everyKind) throws Exception {
         FaultType.Injector counted =
                 _ -> {
                     system.faults++;
                     return Optional.of(Fault.of("m1", () -> system.faults--));
                 };
         List<FaultType> types = List.of(new FaultType("a", counted), new FaultType("b", counted));
-        return new FaultSchedule(types, system, BOUND, new SplittableRandom(1));
+        var recorder = new RoundRecorder();
+        var schedule = new FaultSchedule(types, system, BOUND, new SplittableRandom(1), recorder);
+        assertThat(schedule.run(duration, everyKind)).isNotEqualTo(recorder.hasViolations());
+        return recorder.report(1, "scripted", List::of);
     }
 }

@@ -2,8 +2,8 @@ package io.leme.bench.verify.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.verify.PlantedLie;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
+import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.gateway.ConfigMapCall.Answer;
 import io.leme.bench.verify.gateway.ConfigMapCall.Intent;
 import io.leme.bench.verify.gateway.ConfigMapCall.Verb;
@@ -79,9 +79,11 @@ class GatewayChecksTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPlantedLieIsNoticed(GatewayLie lie) {
+    void anInjectedAnomalyIsDetected(GatewayAnomaly anomaly) {
         for (int seed = 0; seed < 10; seed++) {
-            assertThat(lie.plant(history(), new SplittableRandom(seed)).map(PlantedLie::noticed))
+            assertThat(
+                            anomaly.inject(history(), new SplittableRandom(seed))
+                                    .map(InjectedAnomaly::detected))
                     .contains(true);
         }
     }
@@ -165,7 +167,7 @@ class GatewayChecksTest {
 
     private List<String> failedChecks() {
         return GatewayChecks.violations(history()).stream()
-                .map(PromiseViolation::check)
+                .map(GuaranteeViolation::check)
                 .distinct()
                 .toList();
     }

@@ -37,6 +37,6 @@ class GatewayRoundTest {
         RoundReport report = round.run(1, Duration.ofSeconds(5), directory).getFirst();
 
         assertThat(report.passed()).as(report.summary()).isTrue();
-        assertThat(report.lies()).isNotEmpty();
+        assertThat(report.anomalies()).isNotEmpty();
     }
 }

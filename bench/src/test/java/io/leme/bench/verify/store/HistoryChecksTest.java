@@ -6,8 +6,8 @@ import static io.leme.bench.verify.store.HistoryScript.put;
 import static io.leme.bench.verify.store.HistoryScript.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.verify.PlantedLie;
-import io.leme.bench.verify.PromiseViolation;
+import io.leme.bench.verify.GuaranteeViolation;
+import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.TxnRequest;
@@ -53,7 +53,7 @@ class HistoryChecksTest {
         assertCorrect();
 
         script.apply(put("data/a", "1", 0));
-        assertBroken("linearizability", "took effect twice");
+        assertBroken("linearizability", "applied twice");
     }
 
     @Test
@@ -67,7 +67,7 @@ class HistoryChecksTest {
 
         script.apply(deletion);
         script.fail(deletion, "timed out");
-        assertBroken("linearizability", "no request explains");
+        assertBroken("linearizability", "no matching request");
     }
 
     @Test
@@ -103,7 +103,7 @@ class HistoryChecksTest {
         script.watch(
                 both.toBuilder().removeEvents(1).build(), both.toBuilder().removeEvents(0).build());
         assertThat(HistoryChecks.violations(script.history()))
-                .extracting(PromiseViolation::check)
+                .extracting(GuaranteeViolation::check)
                 .containsExactly("watches", "watches");
     }
 
@@ -131,7 +131,7 @@ class HistoryChecksTest {
         assertCorrect();
 
         script.apply(delete(LEASED));
-        assertBroken("leases", "before the time that was promised");
+        assertBroken("leases", "before its TTL expired");
     }
 
     @Test
@@ -178,7 +178,7 @@ class HistoryChecksTest {
     }
 
     @Test
-    void everyLieIsPlantedAndNoticed() {
+    void everyAnomalyIsInjectedAndDetected() {
         script.lease(7, 1);
         script.call(put("leased/a", "1", 7));
         script.apply(delete(LEASED));
@@ -186,9 +186,9 @@ class HistoryChecksTest {
         script.watch(script.events(2), script.events(3));
         assertCorrect();
 
-        assertThat(Lie.plantAll(script.history(), new SplittableRandom(1)))
-                .hasSameSizeAs(Lie.values())
-                .allMatch(PlantedLie::noticed);
+        assertThat(StoreAnomaly.injectAll(script.history(), new SplittableRandom(1)))
+                .hasSameSizeAs(StoreAnomaly.values())
+                .allMatch(InjectedAnomaly::detected);
     }
 
     private static TxnRequest guardedBy(String lockKey) {

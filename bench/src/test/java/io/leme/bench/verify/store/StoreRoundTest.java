@@ -53,7 +53,7 @@ class StoreRoundTest {
 
         CampaignReport report = run(3, kinds);
 
-        assertThat(report.rounds().getFirst().lies()).hasSizeGreaterThanOrEqualTo(3);
+        assertThat(report.rounds().getFirst().anomalies()).hasSizeGreaterThanOrEqualTo(3);
         assertThat(directory.resolve("output/verify.html"))
                 .content()
                 .contains("Passed: ", "kill-all", "<svg");
