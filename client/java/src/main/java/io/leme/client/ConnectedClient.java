@@ -1,59 +1,59 @@
 package io.leme.client;
 
 import io.leme.client.auth.Auth;
-import io.leme.client.grpc.Connection;
+import io.leme.client.config.ClientSettings;
+import io.leme.client.grpc.GrpcAuth;
+import io.leme.client.grpc.GrpcCluster;
+import io.leme.client.grpc.GrpcHistory;
+import io.leme.client.grpc.GrpcKv;
+import io.leme.client.grpc.GrpcLeases;
+import io.leme.client.grpc.GrpcMaintenance;
+import io.leme.client.grpc.GrpcTop;
+import io.leme.client.grpc.channel.ClientContext;
+import io.leme.client.grpc.channel.UnaryCalls;
+import io.leme.client.grpc.stream.GrpcWatches;
+import io.leme.client.grpc.stream.KeepAliveStream;
 import io.leme.client.history.History;
 import io.leme.client.kv.Kv;
-import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.top.Top;
-import io.leme.client.watch.Watches;
+import java.util.function.LongSupplier;
 
-/// Implements [LemeClient] on a gRPC [Connection].
-record ConnectedClient(Connection connection) implements LemeClient {
-    @Override
-    public Kv kv() {
-        return connection.kv();
-    }
-
-    @Override
-    public Watches watches() {
-        return connection.watches();
-    }
-
-    @Override
-    public Leases leases() {
-        return connection.leases();
-    }
-
-    @Override
-    public Maintenance maintenance() {
-        return connection.maintenance();
-    }
-
-    @Override
-    public Cluster cluster() {
-        return connection.cluster();
-    }
-
-    @Override
-    public Auth auth() {
-        return connection.auth();
-    }
-
-    @Override
-    public History history() {
-        return connection.history();
-    }
-
-    @Override
-    public Top top() {
-        return connection.top();
+/// Creates, connects and closes the parts of one client.
+record ConnectedClient(
+        UnaryCalls calls,
+        Kv kv,
+        GrpcWatches watches,
+        GrpcLeases leases,
+        Maintenance maintenance,
+        Cluster cluster,
+        Auth auth,
+        History history,
+        Top top)
+        implements LemeClient {
+    /// @throws IllegalArgumentException if TLS files can't be read
+    static LemeClient open(ClientSettings settings, LongSupplier nanoTime) {
+        var context = new ClientContext(settings, nanoTime);
+        var calls = new UnaryCalls(context, settings.timing().requestTimeout());
+        var kv = new GrpcKv(calls);
+        return new ConnectedClient(
+                calls,
+                kv,
+                new GrpcWatches(context, kv, settings.watchBufferBytes()),
+                new GrpcLeases(calls, new KeepAliveStream(context, calls.requestTimeout())),
+                new GrpcMaintenance(calls),
+                new GrpcCluster(calls),
+                new GrpcAuth(calls),
+                new GrpcHistory(calls),
+                new GrpcTop(calls));
     }
 
     @Override
     public void close() {
-        connection.close();
+        calls.close();
+        watches.close();
+        leases.close();
+        calls.context().close();
     }
 }

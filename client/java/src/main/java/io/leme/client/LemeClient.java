@@ -51,7 +51,7 @@ public interface LemeClient extends AutoCloseable {
         throw new UnsupportedOperationException("this client does not read the history");
     }
 
-    /// Reads which prefixes and clients load the store the most.
+    /// Reads request rates and sizes by prefix and client.
     default Top top() {
         throw new UnsupportedOperationException("this client does not read the load");
     }

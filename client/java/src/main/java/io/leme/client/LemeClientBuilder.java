@@ -8,7 +8,6 @@ import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.Timing;
 import io.leme.client.config.TlsMaterial;
 import io.leme.client.config.UserPassword;
-import io.leme.client.grpc.Connection;
 import io.leme.client.kv.ByteSequence;
 import java.time.Duration;
 import java.util.Arrays;
@@ -147,19 +146,18 @@ public final class LemeClientBuilder {
             throw new IllegalArgumentException(
                     "ETCDCTL_ENDPOINTS is not set; for `leme up`, run: eval \"$(leme env)\"");
         }
-        return new ConnectedClient(
-                Connection.open(
-                        new ClientSettings(
-                                endpoints,
-                                tls,
-                                timing,
-                                policy,
-                                userAgent,
-                                watchBufferBytes,
-                                executor,
-                                user,
-                                observer,
-                                namespace),
-                        nanoTime));
+        return ConnectedClient.open(
+                new ClientSettings(
+                        endpoints,
+                        tls,
+                        timing,
+                        policy,
+                        userAgent,
+                        watchBufferBytes,
+                        executor,
+                        user,
+                        observer,
+                        namespace),
+                nanoTime);
     }
 }

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/// The seeds under which a test runs, and what is said when it fails.
+/// Chooses the chaos seeds of a test, and reports the injected faults when it fails.
 final class Chaos {
     /// Takes the place of the seeds in the code.
     static final String PROPERTY = "leme.chaos";

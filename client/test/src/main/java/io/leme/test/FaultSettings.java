@@ -20,8 +20,8 @@ import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/// What a JUnit test, or a class for its static members, says about faults. This has to be known
-/// before its first client is made.
+/// The fault settings of a JUnit test, or of a class for its static members. They must be known
+/// before its first client is created.
 ///
 /// @param seed of its chaos; empty also if that is turned off
 record FaultSettings(Mode mode, OptionalLong seed) {

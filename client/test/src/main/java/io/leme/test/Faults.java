@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A user of the API server, and the faults that its requests meet. Other users meet none.
+/// A user of the API server whose requests can be given faults. Other users are not affected.
 ///
 /// ```java
 /// @Test

@@ -3,7 +3,8 @@ package io.leme.test;
 import java.util.Arrays;
 import java.util.Optional;
 
-/// The types that tests are given. They are known by name, because most are optional dependencies.
+/// The types that can be injected. They are matched by name, because most are optional
+/// dependencies.
 enum Injectable {
     LEME("io.leme.test.Leme"),
     FAULTS("io.leme.test.Faults"),

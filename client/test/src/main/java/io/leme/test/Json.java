@@ -11,12 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the JSON of API requests. leme-test uses no JSON library, because its version
 /// could conflict with the one in the user's project.
-final class Json {
-    private final @Nullable Object value;
-
-    private Json(@Nullable Object value) {
-        this.value = value;
-    }
+record Json(@Nullable Object value) {
 
     /// @throws IllegalStateException if the text is no JSON
     static Json parse(String text) {

@@ -2,6 +2,7 @@ package io.leme.client.concurrency;
 
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
+import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
 import io.leme.client.kv.KeyRange;
@@ -30,7 +31,7 @@ import java.util.concurrent.TimeoutException;
 
 /// The keys under a prefix, in the order of their creation. Whoever created the oldest holds the
 /// lock, or is the leader.
-final class KeyQueue {
+record KeyQueue(Session session, String name) {
     /// Longer than any program runs.
     static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
 
@@ -45,15 +46,10 @@ final class KeyQueue {
                     .withLimit(1)
                     .withProjection(Projection.KEYS_ONLY);
 
-    private final Session session;
-    private final String name;
-
-    KeyQueue(Session session, String name) {
+    KeyQueue {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the name must not be empty");
         }
-        this.session = session;
-        this.name = name;
     }
 
     /// A key in the queue.
@@ -62,10 +58,6 @@ final class KeyQueue {
         Compare exists() {
             return Compare.createRevision(key, Compare.Relation.EQUAL, createRevision);
         }
-    }
-
-    Session session() {
-        return session;
     }
 
     KeyRange keys() {
@@ -135,7 +127,7 @@ final class KeyQueue {
 
     private void requireOwn(Place place) {
         if (!kv().txn(Txn.when(place.exists())).succeeded()) {
-            throw Session.lostException();
+            throw StoreExceptions.leaseNotFound();
         }
         session.requireNotLost();
     }

@@ -1,6 +1,7 @@
 package io.leme.client.concurrency;
 
 import io.leme.client.concurrency.KeyQueue.Place;
+import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
 import io.leme.client.kv.Operation;
@@ -25,7 +26,7 @@ public final class Leadership implements AutoCloseable {
         PutOptions options = PutOptions.standard().withLease(queue.session().lease());
         Txn change = Txn.when(place.exists()).then(Operation.put(place.key(), value, options));
         if (!queue.session().client().kv().txn(change).succeeded()) {
-            throw Session.lostException();
+            throw StoreExceptions.leaseNotFound();
         }
     }
 

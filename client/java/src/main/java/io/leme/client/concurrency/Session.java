@@ -2,8 +2,8 @@ package io.leme.client.concurrency;
 
 import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorFamily;
-import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.lease.LeaseKeepAlive;
 import io.leme.client.lease.LeaseListener;
 import java.util.concurrent.CompletableFuture;
@@ -77,13 +77,8 @@ public final class Session implements AutoCloseable {
     /// The store may still have the lease of a lost session, but nobody renews it any more.
     void requireNotLost() {
         if (lost.isDone()) {
-            throw lostException();
+            throw StoreExceptions.leaseNotFound();
         }
-    }
-
-    static StoreException lostException() {
-        ErrorReason reason = ErrorReason.LEASE_NOT_FOUND;
-        return new StoreException(ErrorFamily.REJECTED, reason.code(), reason.text());
     }
 
     /// Revokes the lease, which releases all locks and leaderships of the session. If the store

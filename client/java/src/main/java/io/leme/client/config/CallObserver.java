@@ -4,8 +4,8 @@ import io.leme.client.error.ErrorCode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Is told about each gRPC call, for metrics and traces. Its methods run on the threads that make
-/// the calls, and must not block.
+/// Observes each gRPC call, for metrics and traces. Its methods run on the threads that make the
+/// calls, and must not block.
 @FunctionalInterface
 public interface CallObserver {
     /// A call starts. A request that is retried makes several; watches and renewals of leases are

@@ -1,9 +1,7 @@
 package io.leme.client.grpc;
 
-import io.grpc.MethodDescriptor;
 import io.leme.client.auth.Auth;
 import io.leme.client.auth.Permission;
-import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.convert.PermissionConverter;
 import io.leme.client.kv.KeyRange;
@@ -26,15 +24,9 @@ import io.leme.wire.rpc.AuthUserListRequest;
 import io.leme.wire.rpc.AuthUserRevokeRoleRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
 /// Implements [Auth] on etcd's Auth service.
-final class GrpcAuth implements Auth {
-    private final UnaryCalls calls;
-
-    GrpcAuth(UnaryCalls calls) {
-        this.calls = calls;
-    }
+public record GrpcAuth(UnaryCalls calls) implements Auth {
 
     @Override
     public CompletableFuture<Void> enableAsync() {
@@ -49,7 +41,7 @@ final class GrpcAuth implements Auth {
 
     @Override
     public CompletableFuture<Boolean> enabledAsync() {
-        return read(
+        return calls.read(
                 AuthGrpc.getAuthStatusMethod(),
                 AuthStatusRequest.getDefaultInstance(),
                 response -> response.getEnabled());
@@ -57,7 +49,7 @@ final class GrpcAuth implements Auth {
 
     @Override
     public CompletableFuture<List<String>> usersAsync() {
-        return read(
+        return calls.read(
                 AuthGrpc.getUserListMethod(),
                 AuthUserListRequest.getDefaultInstance(),
                 response -> List.copyOf(response.getUsersList()));
@@ -93,7 +85,7 @@ final class GrpcAuth implements Auth {
 
     @Override
     public CompletableFuture<List<String>> rolesOfAsync(String user) {
-        return read(
+        return calls.read(
                 AuthGrpc.getUserGetMethod(),
                 AuthUserGetRequest.newBuilder().setName(user).build(),
                 response -> List.copyOf(response.getRolesList()));
@@ -115,7 +107,7 @@ final class GrpcAuth implements Auth {
 
     @Override
     public CompletableFuture<List<String>> rolesAsync() {
-        return read(
+        return calls.read(
                 AuthGrpc.getRoleListMethod(),
                 AuthRoleListRequest.getDefaultInstance(),
                 response -> List.copyOf(response.getRolesList()));
@@ -136,7 +128,7 @@ final class GrpcAuth implements Auth {
 
     @Override
     public CompletableFuture<List<Permission>> permissionsAsync(String role) {
-        return read(
+        return calls.read(
                 AuthGrpc.getRoleGetMethod(),
                 AuthRoleGetRequest.newBuilder().setRole(role).build(),
                 response ->
@@ -160,10 +152,5 @@ final class GrpcAuth implements Auth {
         return calls.write(
                 AuthGrpc.getRoleRevokePermissionMethod(),
                 PermissionConverter.revocation(role, keys));
-    }
-
-    private <ReqT, RespT, T> CompletableFuture<T> read(
-            MethodDescriptor<ReqT, RespT> method, ReqT request, Function<RespT, T> decode) {
-        return calls.call(method, request, CallKind.READ, decode);
     }
 }

@@ -2,7 +2,6 @@ package io.leme.client.grpc;
 
 import io.leme.client.config.Endpoint;
 import io.leme.client.error.StoreException;
-import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.EndpointChannel;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.maintenance.Alarm;
@@ -24,24 +23,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /// Implements [Cluster] on etcd's Cluster and Maintenance services.
-final class GrpcCluster implements Cluster {
+public record GrpcCluster(UnaryCalls calls) implements Cluster {
     private static final String NOT_LEADER = "etcdserver: not leader";
-
-    private final UnaryCalls calls;
-
-    GrpcCluster(UnaryCalls calls) {
-        this.calls = calls;
-    }
 
     @Override
     public CompletableFuture<Member> addAsync(List<String> peerUrls, boolean learner) {
-        return calls.call(
+        return calls.write(
                 ClusterGrpc.getMemberAddMethod(),
                 MemberAddRequest.newBuilder()
                         .addAllPeerURLs(peerUrls)
                         .setIsLearner(learner)
                         .build(),
-                CallKind.WRITE,
                 response -> GrpcMaintenance.member(response.getMember()));
     }
 
@@ -92,10 +84,9 @@ final class GrpcCluster implements Cluster {
 
     @Override
     public CompletableFuture<List<Alarm>> alarmsAsync() {
-        return calls.call(
+        return calls.read(
                 MaintenanceGrpc.getAlarmMethod(),
                 AlarmRequest.newBuilder().setAction(AlarmRequest.AlarmAction.GET).build(),
-                CallKind.READ,
                 response -> response.getAlarmsList().stream().map(GrpcCluster::alarm).toList());
     }
 

@@ -22,19 +22,13 @@ import io.leme.wire.rpc.KVGrpc;
 import java.util.concurrent.CompletableFuture;
 
 /// Implements [Kv] on etcd's KV service.
-final class GrpcKv implements Kv {
-    private final UnaryCalls calls;
-
-    GrpcKv(UnaryCalls calls) {
-        this.calls = calls;
-    }
+public record GrpcKv(UnaryCalls calls) implements Kv {
 
     @Override
     public CompletableFuture<RangeResult> rangeAsync(KeyRange keys, RangeOptions options) {
-        return calls.call(
+        return calls.read(
                 KVGrpc.getRangeMethod(),
                 KvRequestConverter.range(keys, options),
-                CallKind.READ,
                 KvResponseConverter::range);
     }
 
@@ -44,76 +38,62 @@ final class GrpcKv implements Kv {
                 KVGrpc.getRangeMethod(),
                 KvRequestConverter.range(keys, options),
                 CallKind.READ,
+                Author.NONE,
                 KvResponseConverter::range);
     }
 
     @Override
     public CompletableFuture<PutResult> putAsync(
             ByteSequence key, ByteSequence value, PutOptions options) {
-        return calls.call(
+        return calls.write(
                 KVGrpc.getPutMethod(),
                 KvRequestConverter.put(new Operation.Put(key, value, options)),
-                CallKind.WRITE,
                 KvResponseConverter::put);
     }
 
     @Override
     public CompletableFuture<DeleteResult> deleteAsync(KeyRange keys, DeleteOptions options) {
-        return calls.call(
+        return calls.write(
                 KVGrpc.getDeleteRangeMethod(),
                 KvRequestConverter.delete(keys, options),
-                CallKind.WRITE,
                 KvResponseConverter::delete);
     }
 
     @Override
     public CompletableFuture<TxnResult> txnAsync(Txn txn) {
-        return calls.call(
-                KVGrpc.getTxnMethod(),
-                KvRequestConverter.txn(txn),
-                txn.isReadOnly() ? CallKind.READ : CallKind.WRITE,
-                KvResponseConverter::txn);
+        return txnAsync(txn, Author.NONE);
     }
 
     @Override
     public TxnResult txn(Txn txn) {
-        return calls.await(
-                KVGrpc.getTxnMethod(),
-                KvRequestConverter.txn(txn),
-                txn.isReadOnly() ? CallKind.READ : CallKind.WRITE,
-                KvResponseConverter::txn);
+        return txn(txn, Author.NONE);
     }
 
     @Override
     public CompletableFuture<TxnResult> txnAsync(Txn txn, Author author) {
-        if (txn.isReadOnly() || author.equals(Author.NONE)) {
-            return txnAsync(txn);
-        }
-        return calls.writeFor(
-                author,
+        return calls.call(
                 KVGrpc.getTxnMethod(),
                 KvRequestConverter.txn(txn),
+                txn.isReadOnly() ? CallKind.READ : CallKind.WRITE,
+                author,
                 KvResponseConverter::txn);
     }
 
     @Override
     public TxnResult txn(Txn txn, Author author) {
-        if (txn.isReadOnly() || author.equals(Author.NONE)) {
-            return txn(txn);
-        }
-        return calls.awaitWriteFor(
-                author,
+        return calls.await(
                 KVGrpc.getTxnMethod(),
                 KvRequestConverter.txn(txn),
+                txn.isReadOnly() ? CallKind.READ : CallKind.WRITE,
+                author,
                 KvResponseConverter::txn);
     }
 
     @Override
     public CompletableFuture<Long> compactAsync(long revision, boolean physical) {
-        return calls.call(
+        return calls.write(
                 KVGrpc.getCompactMethod(),
                 CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical).build(),
-                CallKind.WRITE,
                 answer -> answer.getHeader().getRevision());
     }
 }

@@ -1,6 +1,5 @@
 package io.leme.client.grpc;
 
-import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.convert.ByteStringConverter;
@@ -23,48 +22,38 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// Implements [Leases] on etcd's Lease service.
-final class GrpcLeases implements Leases, AutoCloseable {
-    private final UnaryCalls calls;
-    private final KeepAliveStream keepAlives;
-
-    GrpcLeases(UnaryCalls calls, KeepAliveStream keepAlives) {
-        this.calls = calls;
-        this.keepAlives = keepAlives;
-    }
+public record GrpcLeases(UnaryCalls calls, KeepAliveStream keepAlives)
+        implements Leases, AutoCloseable {
 
     @Override
     public CompletableFuture<LeaseGrant> grantAsync(long ttlSeconds, long id) {
-        return calls.call(
+        return calls.write(
                 LeaseGrpc.getLeaseGrantMethod(),
                 LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).setID(id).build(),
-                CallKind.WRITE,
                 answer -> new LeaseGrant(answer.getID(), answer.getTTL()));
     }
 
     @Override
     public CompletableFuture<Long> revokeAsync(long id) {
-        return calls.call(
+        return calls.write(
                 LeaseGrpc.getLeaseRevokeMethod(),
                 LeaseRevokeRequest.newBuilder().setID(id).build(),
-                CallKind.WRITE,
                 answer -> answer.getHeader().getRevision());
     }
 
     @Override
     public CompletableFuture<LeaseTimeToLive> timeToLiveAsync(long id, boolean keys) {
-        return calls.call(
+        return calls.read(
                 LeaseGrpc.getLeaseTimeToLiveMethod(),
                 LeaseTimeToLiveRequest.newBuilder().setID(id).setKeys(keys).build(),
-                CallKind.READ,
                 GrpcLeases::timeToLive);
     }
 
     @Override
     public CompletableFuture<List<Long>> leasesAsync() {
-        return calls.call(
+        return calls.read(
                 LeaseGrpc.getLeaseLeasesMethod(),
                 LeaseLeasesRequest.getDefaultInstance(),
-                CallKind.READ,
                 answer -> answer.getLeasesList().stream().map(LeaseStatus::getID).toList());
     }
 
@@ -72,10 +61,9 @@ final class GrpcLeases implements Leases, AutoCloseable {
     /// and one response.
     @Override
     public CompletableFuture<Long> keepAliveOnceAsync(long id) {
-        return calls.call(
+        return calls.read(
                 LeaseGrpc.getLeaseKeepAliveMethod(),
                 LeaseKeepAliveRequest.newBuilder().setID(id).build(),
-                CallKind.READ,
                 GrpcLeases::renewedSeconds);
     }
 

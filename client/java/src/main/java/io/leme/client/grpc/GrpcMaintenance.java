@@ -3,7 +3,6 @@ package io.leme.client.grpc;
 import io.leme.client.config.Endpoint;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
-import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.EndpointChannel;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.convert.KvRequestConverter;
@@ -30,14 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Implements [Maintenance] on etcd's Maintenance and Cluster services.
-final class GrpcMaintenance implements Maintenance {
+public record GrpcMaintenance(UnaryCalls calls) implements Maintenance {
     private static final KeyRange HEALTH_KEY = KeyRange.single(ByteSequence.utf8("health"));
-
-    private final UnaryCalls calls;
-
-    GrpcMaintenance(UnaryCalls calls) {
-        this.calls = calls;
-    }
 
     @Override
     public List<Endpoint> endpoints() {
@@ -76,10 +69,9 @@ final class GrpcMaintenance implements Maintenance {
 
     @Override
     public CompletableFuture<List<Member>> membersAsync(boolean linearizable) {
-        return calls.call(
+        return calls.read(
                 ClusterGrpc.getMemberListMethod(),
                 MemberListRequest.newBuilder().setLinearizable(linearizable).build(),
-                CallKind.READ,
                 answer -> answer.getMembersList().stream().map(GrpcMaintenance::member).toList());
     }
 

@@ -1,6 +1,5 @@
 package io.leme.client.grpc;
 
-import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.convert.ByteStringConverter;
 import io.leme.client.top.Top;
@@ -23,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Implements [Top] on Leme's service of that name.
-record GrpcTop(UnaryCalls calls) implements Top {
+public record GrpcTop(UnaryCalls calls) implements Top {
     private static final double NANOS_PER_SECOND = 1e9;
 
     @Override
@@ -39,7 +38,7 @@ record GrpcTop(UnaryCalls calls) implements Top {
                                         : TopOrder.TOP_ORDER_COUNT)
                         .setPairs(query.pairs())
                         .build();
-        return calls.call(TopGrpc.getTopMethod(), request, CallKind.READ, GrpcTop::report);
+        return calls.read(TopGrpc.getTopMethod(), request, GrpcTop::report);
     }
 
     private static TopReport report(TopResponse wire) {

@@ -1,6 +1,5 @@
 /// Implementation of the client on gRPC. Internal: applications use the other packages only.
 ///
-/// [Connection][io.leme.client.grpc.Connection] creates the parts of a client and connects them.
 /// This package and those below it are the only ones that import gRPC and protobuf. Their classes
 /// are public only where another package of the client needs them.
 ///

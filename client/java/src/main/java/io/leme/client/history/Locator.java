@@ -2,7 +2,7 @@ package io.leme.client.history;
 
 import java.time.Instant;
 
-/// Says which revision [History#locate] shall find.
+/// Selects the revision for [History#locate].
 ///
 /// @param value milliseconds since 1970, a revision or bytes, as `kind` says
 public record Locator(Kind kind, long value) {

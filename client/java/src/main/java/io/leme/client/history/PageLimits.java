@@ -1,6 +1,6 @@
 package io.leme.client.history;
 
-/// Where a page of changes ends. 0, or more than the store allows, is the store's limit.
+/// Limits of a page of changes. 0, or more than the store allows, is the store's limit.
 ///
 /// @param count changes in the page
 /// @param bytes their keys and values; the change that reaches this limit is the last

@@ -3,7 +3,7 @@ package io.leme.client.history;
 import io.leme.client.kv.Author;
 import java.time.Instant;
 
-/// What the store records about a revision.
+/// The time and author of a revision.
 ///
 /// @param time in whole milliseconds, and never before that of an earlier revision
 /// @param historyBytes bytes of history written up to and with the revision; only differences have

@@ -1,6 +1,6 @@
 package io.leme.client.kv;
 
-/// For whom a caller writes. Leme records it with the revision as it is told, cuts long texts, and
+/// The author of a write. Leme records it with the revision unverified, cuts long texts, and
 /// decides nothing by it. etcd ignores it. A part that is not known is empty.
 ///
 /// @param client the program of that user, such as a user agent

@@ -3,7 +3,7 @@ package io.leme.client.top;
 import io.leme.client.error.Await;
 import java.util.concurrent.CompletableFuture;
 
-/// Reads which prefixes and clients load the store the most. Blocking and asynchronous methods, and
+/// Reads request rates and sizes by prefix and client. Blocking and asynchronous methods, and
 /// failures, are as in [io.leme.client.kv.Kv]. etcd fails with the code `UNIMPLEMENTED`.
 public interface Top {
     /// The members count only while somebody asks, so the first report has no rates. Ask again

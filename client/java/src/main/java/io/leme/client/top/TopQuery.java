@@ -2,7 +2,7 @@ package io.leme.client.top;
 
 import io.leme.client.kv.ByteSequence;
 
-/// What a [TopReport] shows.
+/// Options of a [TopReport].
 ///
 /// @param prefix only keys with it are counted; at most 256 bytes
 /// @param depth the most segments after `prefix` by which keys are grouped, up to 16; 0 for 4

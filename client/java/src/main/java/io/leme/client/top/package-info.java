@@ -1,4 +1,4 @@
-/// The prefixes and clients that load a Leme cluster the most, and what takes its space.
+/// Request rates and storage use of a Leme cluster, by prefix and client.
 @NullMarked
 package io.leme.client.top;
 

@@ -6,8 +6,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/// Marks an injected client, or an injected `Leme`, that meets no faults. A test uses it for its
-/// set-up and its assertions. It has the namespace of the test, as the others have.
+/// Marks an injected client, or an injected `Leme`, as exempt from faults. Tests use it for set-up
+/// and assertions. It has the same namespace as the other clients of the test.
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.PARAMETER, ElementType.FIELD})

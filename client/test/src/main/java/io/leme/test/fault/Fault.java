@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// What goes wrong, and with which requests. Each method returns a new value.
+/// A kind of failure and the requests that it applies to. Each method returns a new value.
 ///
 /// ```java
 /// faults.inject(Fault.conflict().on(Verb.UPDATE).kind("ConfigMap").times(2));

@@ -1,6 +1,6 @@
-/// What a test says about faults: single ones as a [Fault][io.leme.test.fault.Fault], mixes under
-/// many seeds as a [ChaosTest][io.leme.test.fault.ChaosTest], and the clients that meet none as
-/// [Calm][io.leme.test.fault.Calm]. `io.leme.test.Faults` takes them to the server.
+/// Declares faults for tests. [Fault][io.leme.test.fault.Fault] describes a single fault,
+/// [ChaosTest][io.leme.test.fault.ChaosTest] repeats a test under random faults, and
+/// [Calm][io.leme.test.fault.Calm] exempts a client. `io.leme.test.Faults` injects them.
 @NullMarked
 package io.leme.test.fault;
 

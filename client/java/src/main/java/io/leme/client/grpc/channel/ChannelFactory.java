@@ -1,9 +1,17 @@
 package io.leme.client.grpc.channel;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
+import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
 import io.leme.client.config.CallObserver;
@@ -122,6 +130,44 @@ final class ChannelFactory implements AutoCloseable {
     public void close() {
         if (tlsCredentials != null) {
             tlsCredentials.close();
+        }
+    }
+
+    /// Tells a [CallObserver] about the calls to one endpoint.
+    record CallObservation(CallObserver observer, Endpoint endpoint) implements ClientInterceptor {
+
+        @Override
+        public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
+                MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
+            return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                @Override
+                public void start(Listener<RespT> listener, Metadata headers) {
+                    CallObserver.Call observed =
+                            observer.start(method.getFullMethodName(), endpoint);
+                    observed.headers()
+                            .forEach((name, value) ->
+                                    headers.put(
+                                            Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER),
+                                            value));
+                    super.start(new ObservedListener<>(listener, observed), headers);
+                }
+            };
+        }
+
+        private static final class ObservedListener<T>
+                extends SimpleForwardingClientCallListener<T> {
+            private final CallObserver.Call observed;
+
+            ObservedListener(ClientCall.Listener<T> listener, CallObserver.Call observed) {
+                super(listener);
+                this.observed = observed;
+            }
+
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+                observed.end(status.isOk() ? null : StoreExceptions.code(status));
+                super.onClose(status, trailers);
+            }
         }
     }
 }

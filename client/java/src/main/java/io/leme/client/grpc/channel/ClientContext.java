@@ -10,51 +10,31 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Endpoints, executors, clock and random source that all calls and streams of one client share.
+/// Endpoints, executors and clock that all calls and streams of one client share.
 public final class ClientContext implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientContext.class);
 
     private final EndpointPool pool;
     private final ClientExecutors executors;
     private final LongSupplier nanoTime;
-    private final DoubleSupplier random;
     private final @Nullable UserAuthentication authentication;
 
-    /// @param random from 0 to 1
-    ClientContext(
-            EndpointPool pool,
-            ClientExecutors executors,
-            LongSupplier nanoTime,
-            DoubleSupplier random,
-            @Nullable UserAuthentication authentication) {
-        this.pool = pool;
-        this.executors = executors;
-        this.nanoTime = nanoTime;
-        this.random = random;
-        this.authentication = authentication;
-    }
-
     /// @throws IllegalArgumentException if TLS files can't be read
-    public static ClientContext open(ClientSettings settings, LongSupplier nanoTime) {
-        ClientExecutors executors = ClientExecutors.start(settings.executor());
+    public ClientContext(ClientSettings settings, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.executors = ClientExecutors.start(settings.executor());
         UserPassword user = settings.user();
-        UserAuthentication authentication =
+        this.authentication =
                 user == null
                         ? null
                         : new UserAuthentication(user, settings.timing().requestTimeout());
         try {
-            return new ClientContext(
-                    EndpointPool.open(settings, executors.timer(), nanoTime, authentication),
-                    executors,
-                    nanoTime,
-                    () -> ThreadLocalRandom.current().nextDouble(),
-                    authentication);
+            this.pool = new EndpointPool(settings, executors.timer(), nanoTime, authentication);
         } catch (RuntimeException failure) {
             executors.close();
             throw failure;
@@ -82,7 +62,7 @@ public final class ClientContext implements AutoCloseable {
     }
 
     public Backoff newBackoff() {
-        return new Backoff(random);
+        return new Backoff(() -> ThreadLocalRandom.current().nextDouble());
     }
 
     /// The time in nanoseconds, as [System#nanoTime] counts it.

@@ -23,22 +23,16 @@ public final class EndpointPool implements AutoCloseable {
     private final ChannelFactory factory;
     private final AtomicInteger nextIndex = new AtomicInteger();
 
-    private EndpointPool(
-            List<EndpointChannel> members, EndpointPolicy policy, ChannelFactory factory) {
-        this.members = List.copyOf(members);
-        this.policy = policy;
-        this.factory = factory;
-    }
-
     /// @param timer checks the TLS files for changes
     /// @param authentication null for none
     /// @throws IllegalArgumentException if TLS files can't be read
-    static EndpointPool open(
+    EndpointPool(
             ClientSettings settings,
             ScheduledExecutorService timer,
             LongSupplier nanoTime,
             @Nullable UserAuthentication authentication) {
-        ChannelFactory factory = new ChannelFactory(settings, timer, authentication);
+        this.policy = settings.policy();
+        this.factory = new ChannelFactory(settings, timer, authentication);
         List<EndpointChannel> members = new ArrayList<>();
         for (Endpoint endpoint : settings.endpoints()) {
             members.add(
@@ -49,7 +43,7 @@ public final class EndpointPool implements AutoCloseable {
                             factory.channel(endpoint),
                             nanoTime));
         }
-        return new EndpointPool(members, settings.policy(), factory);
+        this.members = List.copyOf(members);
     }
 
     public List<EndpointChannel> members() {

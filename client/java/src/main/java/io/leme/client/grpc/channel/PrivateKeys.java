@@ -27,14 +27,8 @@ final class PrivateKeys {
     private PrivateKeys() {}
 
     /// A value in DER.
-    private static final class Field {
-        final int tag;
-        final byte[] content;
-
-        Field(int tag, byte[] content) {
-            this.tag = tag;
-            this.content = content;
-        }
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Field(int tag, byte[] content) {
 
         BigInteger number() {
             return new BigInteger(1, content);

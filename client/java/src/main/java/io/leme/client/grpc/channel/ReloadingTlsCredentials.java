@@ -22,20 +22,13 @@ import org.slf4j.LoggerFactory;
 
 /// TLS credentials that are read from PEM files, and read again once a minute. While files are
 /// unusable, the previous credentials stay in use.
-final class ReloadingTlsCredentials implements AutoCloseable {
+record ReloadingTlsCredentials(ChannelCredentials credentials, List<Future<?>> reloadTasks)
+        implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ReloadingTlsCredentials.class);
     private static final long RELOAD_INTERVAL_MINUTES = 1;
 
-    private final ChannelCredentials credentials;
-    private final List<Future<?>> reloadTasks;
-
     private interface Loader {
         void load() throws IOException, GeneralSecurityException;
-    }
-
-    private ReloadingTlsCredentials(ChannelCredentials credentials, List<Future<?>> reloadTasks) {
-        this.credentials = credentials;
-        this.reloadTasks = reloadTasks;
     }
 
     static ReloadingTlsCredentials load(TlsMaterial material, ScheduledExecutorService timer)
@@ -79,10 +72,6 @@ final class ReloadingTlsCredentials implements AutoCloseable {
         } catch (IOException | GeneralSecurityException unusable) {
             LOG.warn("Keeping the previous TLS credentials: {}", unusable.toString());
         }
-    }
-
-    ChannelCredentials credentials() {
-        return credentials;
     }
 
     @Override

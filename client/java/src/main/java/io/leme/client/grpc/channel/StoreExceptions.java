@@ -45,6 +45,12 @@ public final class StoreExceptions {
                 family, code, text(status, description, endpoint) + hint, status.getCause());
     }
 
+    /// Converts the end of a stream, which is a failure even with the status OK.
+    public static StoreException ofStreamEnd(Status status, EndpointChannel endpoint) {
+        Status ended = Status.UNAVAILABLE.withDescription("the stream ended");
+        return of(status.isOk() ? ended : status, CallKind.READ, true, endpoint);
+    }
+
     private static Stream<Throwable> causes(Status status) {
         return Stream.iterate(status.getCause(), Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES);
@@ -168,25 +174,8 @@ public final class StoreExceptions {
         return endpoint + ": " + (description.isEmpty() ? observed : description + ": " + observed);
     }
 
+    /// [ErrorCode] has the names of all of gRPC's codes except `OK`.
     static ErrorCode code(Status status) {
-        return switch (status.getCode()) {
-            case OK -> throw new IllegalArgumentException("OK is not an error status");
-            case CANCELLED -> ErrorCode.CANCELLED;
-            case UNKNOWN -> ErrorCode.UNKNOWN;
-            case INVALID_ARGUMENT -> ErrorCode.INVALID_ARGUMENT;
-            case DEADLINE_EXCEEDED -> ErrorCode.DEADLINE_EXCEEDED;
-            case NOT_FOUND -> ErrorCode.NOT_FOUND;
-            case ALREADY_EXISTS -> ErrorCode.ALREADY_EXISTS;
-            case PERMISSION_DENIED -> ErrorCode.PERMISSION_DENIED;
-            case RESOURCE_EXHAUSTED -> ErrorCode.RESOURCE_EXHAUSTED;
-            case FAILED_PRECONDITION -> ErrorCode.FAILED_PRECONDITION;
-            case ABORTED -> ErrorCode.ABORTED;
-            case OUT_OF_RANGE -> ErrorCode.OUT_OF_RANGE;
-            case UNIMPLEMENTED -> ErrorCode.UNIMPLEMENTED;
-            case INTERNAL -> ErrorCode.INTERNAL;
-            case UNAVAILABLE -> ErrorCode.UNAVAILABLE;
-            case DATA_LOSS -> ErrorCode.DATA_LOSS;
-            case UNAUTHENTICATED -> ErrorCode.UNAUTHENTICATED;
-        };
+        return ErrorCode.valueOf(status.getCode().name());
     }
 }

@@ -26,15 +26,27 @@ public final class UnaryCalls {
             MethodDescriptor<ReqT, RespT> method,
             ReqT message,
             CallKind kind,
+            Author author,
             Function<RespT, T> decode) {
-        return start(new UnaryRequest<>(this, method, message, kind, decode));
+        return start(new UnaryRequest<>(this, method, message, kind, decode).forAuthor(author));
+    }
+
+    /// Sends a request that may be retried.
+    public <ReqT, RespT, T> CompletableFuture<T> read(
+            MethodDescriptor<ReqT, RespT> method, ReqT message, Function<RespT, T> decode) {
+        return call(method, message, CallKind.READ, Author.NONE, decode);
+    }
+
+    /// Sends a request that is not retried once it may have reached a server.
+    public <ReqT, RespT, T> CompletableFuture<T> write(
+            MethodDescriptor<ReqT, RespT> method, ReqT message, Function<RespT, T> decode) {
+        return call(method, message, CallKind.WRITE, Author.NONE, decode);
     }
 
     /// Sends a write whose response has nothing that callers need.
     public <ReqT, RespT> CompletableFuture<Void> write(
             MethodDescriptor<ReqT, RespT> method, ReqT message) {
-        return call(method, message, CallKind.WRITE, response -> response)
-                .thenAccept(response -> {});
+        return write(method, message, response -> response).thenAccept(response -> {});
     }
 
     /// Sends a request that any member can answer, and waits for the response, which the calling
@@ -45,31 +57,10 @@ public final class UnaryCalls {
             MethodDescriptor<ReqT, RespT> method,
             ReqT message,
             CallKind kind,
+            Author author,
             Function<RespT, T> decode) {
         UnaryRequest<ReqT, RespT, RespT> request =
                 new UnaryRequest<>(this, method, message, kind, response -> response);
-        return request.decoded(Await.answer(start(request.forWaitingThread())), decode);
-    }
-
-    /// Sends a write with its author.
-    public <ReqT, RespT, T> CompletableFuture<T> writeFor(
-            Author author,
-            MethodDescriptor<ReqT, RespT> method,
-            ReqT message,
-            Function<RespT, T> decode) {
-        return start(
-                new UnaryRequest<>(this, method, message, CallKind.WRITE, decode)
-                        .forAuthor(author));
-    }
-
-    /// Sends a write with its author, and waits as [#await] does.
-    public <ReqT, RespT, T> T awaitWriteFor(
-            Author author,
-            MethodDescriptor<ReqT, RespT> method,
-            ReqT message,
-            Function<RespT, T> decode) {
-        UnaryRequest<ReqT, RespT, RespT> request =
-                new UnaryRequest<>(this, method, message, CallKind.WRITE, response -> response);
         return request.decoded(
                 Await.answer(start(request.forAuthor(author).forWaitingThread())), decode);
     }

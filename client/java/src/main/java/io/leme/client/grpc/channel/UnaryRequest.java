@@ -3,6 +3,7 @@ package io.leme.client.grpc.channel;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
+import io.grpc.ForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -67,8 +68,9 @@ final class UnaryRequest<ReqT, RespT, T> {
         return this;
     }
 
+    /// Only a write carries an author.
     UnaryRequest<ReqT, RespT, T> forAuthor(Author passedOn) {
-        author = passedOn;
+        author = kind == CallKind.WRITE && !passedOn.equals(Author.NONE) ? passedOn : null;
         return this;
     }
 
@@ -249,8 +251,8 @@ final class UnaryRequest<ReqT, RespT, T> {
         }
     }
 
-    /// Records whether the headers of one call were written to the connection. Until then no server can
-    /// have acted on the call, because nothing else of it is sent before them.
+    /// Records whether the headers of one call were written to the connection. Until then no server
+    /// can have acted on the call, because nothing else of it is sent before them.
     static final class SentHeadersTracer extends ClientStreamTracer.Factory {
         private volatile boolean sent;
 
@@ -267,6 +269,47 @@ final class UnaryRequest<ReqT, RespT, T> {
                     sent = true;
                 }
             };
+        }
+    }
+
+    /// A call that sends an [Author] in its headers.
+    static final class AuthoredCall<ReqT, RespT>
+            extends ForwardingClientCall.SimpleForwardingClientCall<ReqT, RespT> {
+        private static final Metadata.Key<byte[]> HEADER =
+                Metadata.Key.of("leme-author-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
+        /// A server refuses a call whose headers pass 8 KiB, and a write must not fail for its
+        /// author.
+        private static final int MAX_CHARS = 256;
+
+        private final Author author;
+
+        AuthoredCall(ClientCall<ReqT, RespT> call, Author author) {
+            super(call);
+            this.author = author;
+        }
+
+        @Override
+        public void start(Listener<RespT> listener, Metadata headers) {
+            headers.put(
+                    HEADER,
+                    io.leme.wire.history.Author.newBuilder()
+                            .setUser(cut(author.user()))
+                            .setClient(cut(author.client()))
+                            .setVerb(cut(author.verb()))
+                            .setAuditId(cut(author.auditId()))
+                            .setImpersonator(cut(author.impersonator()))
+                            .build()
+                            .toByteArray());
+            super.start(listener, headers);
+        }
+
+        private static String cut(String text) {
+            if (text.length() <= MAX_CHARS) {
+                return text;
+            }
+            boolean splitsPair = Character.isHighSurrogate(text.charAt(MAX_CHARS - 1));
+            return text.substring(0, splitsPair ? MAX_CHARS - 1 : MAX_CHARS);
         }
     }
 }

@@ -5,7 +5,6 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.leme.client.error.StoreException;
-import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.EndpointChannel;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.grpc.convert.WatchConverter;
@@ -102,11 +101,10 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        Status ending =
-                status.isOk() ? Status.UNAVAILABLE.withDescription("the stream ended") : status;
+
         stream.runLocked(() -> {
             if (stream.isCurrent(this)) {
-                stream.onBroken(StoreExceptions.of(ending, CallKind.READ, true, member), member);
+                stream.onBroken(StoreExceptions.ofStreamEnd(status, member), member);
             }
         });
     }

@@ -11,6 +11,7 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import java.net.ConnectException;
+import java.util.EnumSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -146,5 +147,12 @@ final class StoreExceptionsTest {
         assertThat(family(status, CallKind.READ, true)).isEqualTo(ErrorFamily.BROKEN);
         assertThat(family(status, CallKind.WRITE, false)).isEqualTo(ErrorFamily.BROKEN);
         assertThat(family(status, CallKind.WRITE, true)).isEqualTo(ErrorFamily.UNKNOWN_OUTCOME);
+    }
+
+    @Test
+    void everyErrorOfGrpcHasACode() {
+        for (Status.Code code : EnumSet.complementOf(EnumSet.of(Status.Code.OK))) {
+            assertThat(StoreExceptions.code(code.toStatus()).name()).isEqualTo(code.name());
+        }
     }
 }
