@@ -15,7 +15,8 @@ import java.util.function.LongSupplier;
 /// Keeps the caches of all types within the budget.
 ///
 /// Their histories share one limit. When it is reached, old changes go first, and then those of the
-/// largest history: a busy type gets all that the others don't need, and can't displace theirs.
+/// largest history: a busy type may use the free space, but can't displace the history of other
+/// types.
 ///
 /// A part of that limit is for what lagging watches read back from the stores.
 ///

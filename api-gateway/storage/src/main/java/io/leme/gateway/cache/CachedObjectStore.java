@@ -1,7 +1,6 @@
 package io.leme.gateway.cache;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.cache.objects.StoredTexts;
 import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
@@ -42,21 +41,15 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     private final Reflector reflector;
     private final CachedPages pages;
     private final RequestCharges charges;
-    private final TextEviction eviction;
 
     private CachedObjectStore(
-            ObjectStore below,
-            CacheSettings settings,
-            Reflector reflector,
-            CachedPages pages,
-            TextEviction eviction) {
+            ObjectStore below, CacheSettings settings, Reflector reflector, CachedPages pages) {
         this.below = below;
         this.settings = settings;
         this.state = pages.cache();
         this.reflector = reflector;
         this.pages = pages;
         this.charges = pages.charges();
-        this.eviction = eviction;
     }
 
     /// Creates the cache of a type and starts to fill it.
@@ -67,14 +60,14 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
             CacheMemory memory,
             TextEviction eviction) {
         WatchCache state = memory.open(type, settings, below);
-        var texts = new StoredTexts(below);
-        eviction.add(state, texts);
-        Reflector reflector = Reflector.start(below, type, state, settings, eviction);
-        var pages = new CachedPages(state, texts, new RequestCharges(type, state, memory));
-        return new CachedObjectStore(below, settings, reflector, pages, eviction);
+        eviction.add(state);
+        var reflector = new Reflector(below, type, state, settings, eviction);
+        reflector.start();
+        var pages = new CachedPages(state, new RequestCharges(type, state, memory));
+        return new CachedObjectStore(below, settings, reflector, pages);
     }
 
-    /// Lets go of the states of lists that were begun long ago.
+    /// Releases the snapshots of expired paginated lists.
     void expirePages() {
         state.objects().pages().expire(charges.memory().nanoTime());
     }
@@ -219,7 +212,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     @Override
     public ObjectStore withPrecondition(CreatePrecondition precondition) {
         return new CachedObjectStore(
-                below.withPrecondition(precondition), settings, reflector, pages, eviction);
+                below.withPrecondition(precondition), settings, reflector, pages);
     }
 
     @Override
@@ -247,10 +240,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
             case WatchQuery.Start.WithState(ReadVersion version, boolean endBookmark) ->
                     isFresh(version)
                             ? state.watchWithState(query)
-                            : state.watchAfterState(
-                                    query,
-                                    below.list(
-                                            new ListQuery(query.stateSelection(), version, 0, "")));
+                            : state.watchAfterState(query, below.list(query.stateQuery(version)));
         };
     }
 

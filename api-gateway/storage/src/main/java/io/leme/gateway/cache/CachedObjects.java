@@ -82,16 +82,13 @@ final class CachedObjects {
         return new Replacement();
     }
 
-    void replaceBy(List<ApiObject> all) {
-        try (Replacement replacement = replacement()) {
-            all.forEach(replacement::add);
-            replacement.commit();
-        }
+    StoredTexts texts() {
+        return texts;
     }
 
     /// Does the work for [#apply] that may wait or take long. A watch whose selection an object
     /// leaves gets its last state, so the text of a stub is read if that can happen.
-    void prepare(List<WatchSignal.Changed> changes, StoredTexts store) {
+    void prepare(List<WatchSignal.Changed> changes) {
         predecessors.clear();
         for (WatchSignal.Changed change : changes) {
             ApiObject next = change.object();
@@ -102,7 +99,7 @@ final class CachedObjects {
             ApiObject last = objects.find(next.name());
             if (last != null && !last.hasText() && (deleted || !isSelectedAlike(last, next))) {
                 last =
-                        store.loadReplaced(
+                        texts.loadReplaced(
                                 last.name(), last.resourceVersion(), next.resourceVersion() - 1);
             }
             if (last != null) {
@@ -111,7 +108,7 @@ final class CachedObjects {
         }
     }
 
-    /// The stored fields of a custom object don't tell, because it is selected with its defaults.
+    /// Fields of custom objects count as different, because selectors see them with their defaults.
     private boolean isSelectedAlike(ApiObject last, ApiObject next) {
         return next.readError() == null
                 && Arrays.equals(last.labelsJson(), next.labelsJson())
@@ -209,8 +206,8 @@ final class CachedObjects {
     }
 
     /// Replaces a few objects by stubs, and returns the memory that this frees.
-    long evict(StoredTexts store) {
-        long freed = largerSet().evict(store);
+    long evict() {
+        long freed = largerSet().evict(texts);
         pages.countReplaced(freed);
         return freed;
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Serves lists and their pages from the cache of one type.
 ///
 /// Threads: any, but no event loop.
-record CachedPages(WatchCache cache, StoredTexts store, RequestCharges charges) {
+record CachedPages(WatchCache cache, RequestCharges charges) {
     /// What is added to each stub of a list to read its text.
     private static final int STUB_BYTES = 200;
 
@@ -37,7 +37,7 @@ record CachedPages(WatchCache cache, StoredTexts store, RequestCharges charges) 
                                 revision,
                                 objects.scope(selection),
                                 objects.unreadable().isEmpty() ? objects.all() : null,
-                                cache.position()));
+                                cache.history().position()));
         ObjectPage page = page(scope, selection, limit);
         if (!page.continueToken().isEmpty() && scope.all != null) {
             objects.pages().add(scope.revision, scope.all, charges.memory().nanoTime());
@@ -60,7 +60,7 @@ record CachedPages(WatchCache cache, StoredTexts store, RequestCharges charges) 
                                 token.revision(),
                                 all.scope(selection, token.start()),
                                 all,
-                                cache.read(_ -> cache.position())))
+                                cache.read(_ -> cache.history().position())))
                 .map(scope -> page(scope, selection, query.limit()));
     }
 
@@ -103,6 +103,6 @@ record CachedPages(WatchCache cache, StoredTexts store, RequestCharges charges) 
         }
         // The first batch, the current one, and the response of the store.
         RequestMemory.charge(STUB_BYTES * stubs + 3 * Math.min(bytes, StoredTexts.BATCH_BYTES));
-        return store.lazily(items, revision, contiguous);
+        return cache.objects().texts().lazily(items, revision, contiguous);
     }
 }

@@ -34,7 +34,7 @@ final class OpenSnapshots {
     record Held(long bytes, Runnable release) {}
 
     /// @param position of the history when the objects were current
-    /// @param release makes the reader let go of the objects
+    /// @param release makes the reader release the objects
     void add(List<ApiObject> objects, long position, BooleanSupplier inUse, Runnable release) {
         long bytes = objects.stream().mapToLong(each -> OBJECT_BYTES + each.heldBytes()).sum();
         if (bytes > SMALLEST_BYTES) {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 final class PageSnapshots {
     private static final int MOST_STATES = 16;
 
-    /// Nobody says when a client has given up its list.
+    /// Clients abandon lists without notice.
     private static final Duration LIFETIME = Duration.ofMinutes(2);
 
     /// The replaced objects take at most the budget divided by this.

@@ -55,7 +55,6 @@ final class Reflector implements AutoCloseable {
     private final StoredType type;
     private final WatchCache state;
     private final CacheSettings settings;
-    private final StoredTexts texts;
     private final TextEviction eviction;
     private final Thread thread;
 
@@ -65,14 +64,13 @@ final class Reflector implements AutoCloseable {
     /// Whether keys have changed since the last list began.
     private volatile boolean keysChanged;
 
-    private Reflector(
+    Reflector(
             ObjectStore store,
             StoredType type,
             WatchCache state,
             CacheSettings settings,
             TextEviction eviction) {
         this.store = store;
-        this.texts = new StoredTexts(store);
         this.eviction = eviction;
         this.type = type;
         this.state = state;
@@ -80,15 +78,8 @@ final class Reflector implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("cache-" + type.resource()).unstarted(this::run);
     }
 
-    static Reflector start(
-            ObjectStore store,
-            StoredType type,
-            WatchCache state,
-            CacheSettings settings,
-            TextEviction eviction) {
-        Reflector feeder = new Reflector(store, type, state, settings, eviction);
-        feeder.thread.start();
-        return feeder;
+    void start() {
+        thread.start();
     }
 
     /// Requests progress from the store; the reply advances the revision of the cache.
@@ -196,12 +187,13 @@ final class Reflector implements AutoCloseable {
         eviction.makeRoom(changes.stream().map(WatchSignal.Changed::object).toList());
     }
 
-    /// Waits for a store that is busy or away, because a new list would cost it far more.
+    /// Waits for a store that is overloaded or unavailable, because a new list would cost it far
+    /// more.
     private void prepare(List<WatchSignal.Changed> changes) throws InterruptedException {
         var backoff = new Backoff(settings.shortestPause(), settings.longestPause());
         for (int attempt = 1; ; attempt++) {
             try {
-                state.objects().prepare(changes, texts);
+                state.objects().prepare(changes);
                 return;
             } catch (ApiException failure) {
                 if (PASSING.stream().noneMatch(failure::is)) {

@@ -94,7 +94,8 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
     }
 
     private boolean isFull() {
-        return !memory.budget().hasRoom(cache.objectBytes()) && RequestMemory.current().isPresent();
+        return !memory.budget().hasRoom(cache.objects().bytes())
+                && RequestMemory.current().isPresent();
     }
 
     private static int length(Optional<ApiObject> object) {

@@ -1,7 +1,6 @@
 package io.leme.gateway.cache;
 
 import io.leme.gateway.cache.objects.ObjectSet;
-import io.leme.gateway.cache.objects.StoredTexts;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import java.util.List;
@@ -9,7 +8,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Keeps resident memory below its limit by evicting texts, from the type that has the most.
 ///
-/// Whoever takes memory frees a multiple of it, so no thread works for long on behalf of others.
+/// A caller frees a multiple of the memory that it takes, so no thread works for long on behalf of
+/// others.
 ///
 /// Threads: any, but none that holds the lock of a cache.
 final class TextEviction {
@@ -23,27 +23,14 @@ final class TextEviction {
     private static final int FREED_PER_BYTE = 2;
 
     private final MemoryBudget budget;
-    private final List<Source> sources = new CopyOnWriteArrayList<>();
-
-    private record Source(WatchCache cache, StoredTexts store) {
-        long evictableBytes() {
-            return cache.objects().evictableBytes();
-        }
-
-        /// A list or a watch that is still being sent keeps the texts, like replaced objects.
-        long evict() {
-            long freed = cache.objects().evict(store);
-            cache.history().countReplaced(freed);
-            return freed;
-        }
-    }
+    private final List<WatchCache> caches = new CopyOnWriteArrayList<>();
 
     TextEviction(MemoryBudget budget) {
         this.budget = budget;
     }
 
-    void add(WatchCache cache, StoredTexts store) {
-        sources.add(new Source(cache, store));
+    void add(WatchCache cache) {
+        caches.add(cache);
     }
 
     /// Evicts texts if memory is short.
@@ -53,16 +40,19 @@ final class TextEviction {
         long limit = budget.residentLimitBytes() - budget.residentLimitBytes() / HEADROOM;
         long freed = 0;
         while (budget.residentBytes() > limit && freed < FREED_PER_BYTE * takenBytes) {
-            Source largest = sources.getFirst();
-            for (Source each : sources) {
-                if (each.evictableBytes() > largest.evictableBytes()) {
+            WatchCache largest = caches.getFirst();
+            for (WatchCache each : caches) {
+                if (each.objects().evictableBytes() > largest.objects().evictableBytes()) {
                     largest = each;
                 }
             }
-            if (largest.evictableBytes() <= budget.totalBytes() / KEPT_SHARE) {
+            if (largest.objects().evictableBytes() <= budget.totalBytes() / KEPT_SHARE) {
                 return;
             }
-            freed += largest.evict();
+            long evicted = largest.objects().evict();
+            // A list or a watch that is still being sent keeps the texts, like replaced objects.
+            largest.history().countReplaced(evicted);
+            freed += evicted;
         }
     }
 

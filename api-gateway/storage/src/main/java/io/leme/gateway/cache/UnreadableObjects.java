@@ -35,11 +35,9 @@ final class UnreadableObjects {
         }
     }
 
-    void replaceBy(List<ApiObject> all) {
+    void replaceBy(List<ApiObject> unreadable) {
         placeholders.clear();
-        all.stream()
-                .filter(each -> each.readError() != null)
-                .forEach(each -> placeholders.put(each.name().path(), each));
+        unreadable.forEach(each -> placeholders.put(each.name().path(), each));
         publish();
     }
 

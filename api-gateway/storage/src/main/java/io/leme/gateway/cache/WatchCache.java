@@ -57,7 +57,7 @@ final class WatchCache {
                                 history,
                                 below,
                                 objects::compact,
-                                new StoredTexts(below)::load,
+                                objects.texts()::load,
                                 memory.catchUp(),
                                 memory::nanoTime),
                         memory::countWatches);
@@ -67,10 +67,6 @@ final class WatchCache {
     ///
     /// @param position of the history at that revision
     record Snapshot(long revision, long position, List<ApiObject> objects) {}
-
-    void reset(ObjectPage page) {
-        reset(page.resourceVersion(), () -> objects.replaceBy(page.items()));
-    }
 
     /// Replaces the objects by those of a new list. Open watches read the changes that the cache
     /// has missed from the store. They end with 410 where those changes would not lead to the list:
@@ -125,11 +121,6 @@ final class WatchCache {
         } finally {
             lock.unlock();
         }
-    }
-
-    /// See [ChangeHistory#position].
-    long position() {
-        return history.position();
     }
 
     boolean hasUnreadable(String namespace) {
@@ -238,11 +229,6 @@ final class WatchCache {
 
     int size() {
         return read(_ -> objects.size());
-    }
-
-    /// The memory of the current objects.
-    long objectBytes() {
-        return objects.bytes();
     }
 
     ChangeHistory history() {

@@ -99,7 +99,7 @@ final class ActiveProviders implements AutoCloseable {
                 .orElse(ProviderChain.UNENCRYPTED);
     }
 
-    /// What is wrong with the plugins.
+    /// The errors of the plugins; empty if all are healthy.
     Optional<String> fault() {
         List<String> faults = new ArrayList<>();
         for (int i = 0; i < plugins.size(); i++) {

@@ -25,7 +25,7 @@ public interface Encryption extends AutoCloseable {
         return false;
     }
 
-    /// What is wrong with the plugins. May wait for their timeouts.
+    /// The errors of the plugins; empty if all are healthy. May wait for their timeouts.
     default Optional<String> fault() {
         return Optional.empty();
     }

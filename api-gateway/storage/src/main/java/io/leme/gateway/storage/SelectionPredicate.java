@@ -28,9 +28,7 @@ public record SelectionPredicate(
         UnaryOperator<ApiObject> reading) {
     private static final UnaryOperator<ApiObject> AS_STORED = UnaryOperator.identity();
 
-    public static final SelectionPredicate EVERYTHING =
-            new SelectionPredicate(
-                    "", Optional.empty(), LabelSelector.EVERYTHING, FieldSelector.EVERYTHING);
+    public static final SelectionPredicate EVERYTHING = namespace("");
 
     /// Selects for a client. An unreadable value fails its list, so that it misses no object.
     public SelectionPredicate(

@@ -31,6 +31,11 @@ public record WatchQuery(
                 : selection.with(OnUnreadable.SKIP);
     }
 
+    /// The list that reads the initial state.
+    public ListQuery stateQuery(ReadVersion version) {
+        return new ListQuery(stateSelection(), version, 0, "");
+    }
+
     /// The start position of a watch.
     public sealed interface Start {
         /// Only changes after this revision.

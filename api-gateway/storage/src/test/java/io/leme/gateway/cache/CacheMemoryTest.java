@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectWatch;
@@ -25,7 +24,6 @@ import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -122,7 +120,9 @@ class CacheMemoryTest {
         assertThat(decide(busy, Optional.of(stored), OBJECT_BYTES)).isNotNull();
         assertThat(decide(quiet, Optional.empty(), 1)).isNotNull();
 
-        busy.reset(new ObjectPage(revision, List.of(), "", OptionalLong.empty()));
+        try (var empty = busy.objects().replacement()) {
+            busy.reset(revision, empty::commit);
+        }
         assertThat(budget.residentBytes()).isZero();
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.fixtures.Interleavings;
-import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
@@ -24,7 +23,6 @@ import io.leme.machinery.meta.NamespacedName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +80,9 @@ final class WatchCacheInterleavingTest {
         private boolean woken;
 
         Cached() {
-            cache.reset(new ObjectPage(1, List.of(), "", OptionalLong.empty()));
+            try (var empty = cache.objects().replacement()) {
+                cache.reset(1, empty::commit);
+            }
         }
 
         Cached feed(long revision, String... names) {

@@ -177,7 +177,7 @@ public final class ObjectSet {
                 entry.path(), stub, null, entry.node(), stub.heldBytes() + fieldBytes);
     }
 
-    /// Stops counting the set, which its owner lets go of.
+    /// Removes the set from the budget, when its owner discards it.
     public synchronized void drop() {
         dropped = true;
         publish();
@@ -219,7 +219,8 @@ public final class ObjectSet {
         /// Most of them decide access, and must not wait for the store.
         WHOLE,
 
-        /// No text is kept beyond the life of its object, or has a size that depends on another one.
+        /// No text is kept beyond the life of its object, or has a size that depends on another
+        /// one.
         UNSHARED,
 
         SHARED;

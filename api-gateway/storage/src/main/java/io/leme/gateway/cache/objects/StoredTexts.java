@@ -18,12 +18,13 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /// Reads the texts of stubs from the store.
 ///
-/// It asks for the newest state first, because that is never compacted and is mostly the one in
-/// question.
+/// It asks for the newest state first, because that is never compacted and is usually the requested
+/// one.
 ///
 /// Threads: any, but no event loop.
 public final class StoredTexts {
@@ -125,7 +126,7 @@ public final class StoredTexts {
 
     /// A version of an object that is not the newest any more.
     ///
-    /// @param revision at which it was
+    /// @param revision at which that version was current
     /// @throws ApiException Expired if the revision is compacted
     public ApiObject loadReplaced(NamespacedName name, long version, long revision) {
         List<ApiObject> found = List.of();
@@ -152,5 +153,51 @@ public final class StoredTexts {
 
     private static boolean isStateOf(ApiObject stub, ApiObject stored) {
         return stored.resourceVersion() == stub.resourceVersion() && stored.readError() == null;
+    }
+
+    /// The texts of the stubs of one list, of which one batch is in memory at a time.
+    ///
+    /// Threads: any, but no event loop.
+    private static final class ListedTexts {
+        private final List<ApiObject> listed;
+        private final UnaryOperator<List<ApiObject>> load;
+        private List<ApiObject> batch = List.of();
+        private int batchFrom;
+
+        /// @param load returns the first objects of a list with their texts
+        ListedTexts(List<ApiObject> listed, UnaryOperator<List<ApiObject>> load) {
+            this.listed = listed;
+            this.load = load;
+        }
+
+        List<ApiObject> objects() {
+            List<ApiObject> objects = new ArrayList<>(load.apply(listed));
+            from(objects.size()).forEachRemaining(objects::add);
+            return objects;
+        }
+
+        Iterator<ApiObject> from(int first) {
+            Iterator<ApiObject> rest = listed.subList(first, listed.size()).iterator();
+            return IntStream.range(first, listed.size())
+                    .mapToObj(index -> readable(rest.next(), index))
+                    .iterator();
+        }
+
+        private ApiObject readable(ApiObject object, int index) {
+            return object.hasText()
+                    ? object
+                    : object.withText(
+                            new AbsentText(
+                                    object.jsonLength(), object.labelsJson(), () -> text(index)));
+        }
+
+        private synchronized byte[] text(int index) {
+            if (index < batchFrom || index >= batchFrom + batch.size()) {
+                batch = List.of();
+                batch = load.apply(listed.subList(index, listed.size()));
+                batchFrom = index;
+            }
+            return batch.get(index - batchFrom).json();
+        }
     }
 }

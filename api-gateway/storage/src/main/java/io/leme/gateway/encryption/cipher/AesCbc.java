@@ -23,14 +23,9 @@ public final class AesCbc implements ValueCipher {
     @Override
     public byte[] encrypt(String key, byte[] plain) {
         int padded = (plain.length / BLOCK_BYTES + 1) * BLOCK_BYTES;
-        byte[] stored = Nonces.start(BLOCK_BYTES + padded, BLOCK_BYTES, random);
+        byte[] stored = ValueCipher.withNonce(BLOCK_BYTES + padded, BLOCK_BYTES, random);
         try {
-            Cipher cipher = ciphers.take();
-            cipher.init(
-                    Cipher.ENCRYPT_MODE,
-                    secret,
-                    new IvParameterSpec(stored, 0, BLOCK_BYTES),
-                    random);
+            Cipher cipher = begin(Cipher.ENCRYPT_MODE, stored);
             cipher.doFinal(plain, 0, plain.length, stored, BLOCK_BYTES);
             ciphers.release(cipher);
             return stored;
@@ -47,17 +42,18 @@ public final class AesCbc implements ValueCipher {
             throw new IOException("the stored data is not a multiple of the block size");
         }
         try {
-            Cipher cipher = ciphers.take();
-            cipher.init(
-                    Cipher.DECRYPT_MODE,
-                    secret,
-                    new IvParameterSpec(stored, 0, BLOCK_BYTES),
-                    random);
+            Cipher cipher = begin(Cipher.DECRYPT_MODE, stored);
             byte[] plain = cipher.doFinal(stored, BLOCK_BYTES, length - BLOCK_BYTES);
             ciphers.release(cipher);
             return plain;
         } catch (GeneralSecurityException e) {
             throw new IOException("invalid padding on input", e);
         }
+    }
+
+    private Cipher begin(int mode, byte[] stored) throws GeneralSecurityException {
+        Cipher cipher = ciphers.take();
+        cipher.init(mode, secret, new IvParameterSpec(stored, 0, BLOCK_BYTES), random);
+        return cipher;
     }
 }

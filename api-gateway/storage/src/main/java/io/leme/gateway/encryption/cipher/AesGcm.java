@@ -66,7 +66,7 @@ public final class AesGcm implements ValueCipher {
     @Override
     public byte[] encrypt(String key, byte[] plain) {
         int head = infoBytes + NONCE_BYTES;
-        byte[] stored = Nonces.start(head + plain.length + TAG_BYTES, head, random);
+        byte[] stored = ValueCipher.withNonce(head + plain.length + TAG_BYTES, head, random);
         try {
             Cipher cipher = begin(Cipher.ENCRYPT_MODE, key, stored);
             cipher.doFinal(plain, 0, plain.length, stored, head);

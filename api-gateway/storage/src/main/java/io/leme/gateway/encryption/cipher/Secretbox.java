@@ -28,7 +28,7 @@ public final class Secretbox implements ValueCipher {
 
     @Override
     public byte[] encrypt(String key, byte[] plain) {
-        byte[] stored = Nonces.start(HEAD_BYTES + plain.length, NONCE_BYTES, random);
+        byte[] stored = ValueCipher.withNonce(HEAD_BYTES + plain.length, NONCE_BYTES, random);
         var stream = new XSalsa20Engine();
         Poly1305 tag = begin(stream, stored);
         stream.processBytes(plain, 0, plain.length, stored, HEAD_BYTES);

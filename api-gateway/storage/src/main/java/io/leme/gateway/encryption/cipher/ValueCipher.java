@@ -1,6 +1,8 @@
 package io.leme.gateway.encryption.cipher;
 
 import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Arrays;
 
 /// Encrypts values with one key. Thread-safe.
 public interface ValueCipher {
@@ -15,5 +17,12 @@ public interface ValueCipher {
         if (length < least) {
             throw new IOException("the stored data was shorter than the required size");
         }
+    }
+
+    /// An array of `length` bytes, of which the first `nonceBytes` are random.
+    static byte[] withNonce(int length, int nonceBytes, SecureRandom random) {
+        byte[] nonce = new byte[nonceBytes];
+        random.nextBytes(nonce);
+        return Arrays.copyOf(nonce, length);
     }
 }

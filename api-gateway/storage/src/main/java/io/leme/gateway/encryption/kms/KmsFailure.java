@@ -23,7 +23,7 @@ final class KmsFailure extends IOException {
         code = status.getCode();
     }
 
-    /// Whether the plugin has looked at the request, and has not merely been absent or busy.
+    /// Whether the plugin rejected the request, as opposed to being unavailable or overloaded.
     boolean isRefusal() {
         return !EnumSet.of(
                         Status.Code.UNAVAILABLE,

@@ -37,7 +37,7 @@ final class KmsProbe {
     private @Nullable Result last;
     private String version = "";
 
-    /// What values are written with.
+    /// The seed that encrypts new values.
     ///
     /// @param fields of `sealed`, encoded
     /// @param confirmedNanos when the plugin has last named its key
@@ -78,7 +78,7 @@ final class KmsProbe {
         return current;
     }
 
-    /// What is wrong with the plugin.
+    /// The error of the plugin; empty if it is healthy.
     ///
     /// @param maxAge of a good result that is used again; a bad one is used for a few seconds
     synchronized Optional<String> fault(Duration maxAge) {

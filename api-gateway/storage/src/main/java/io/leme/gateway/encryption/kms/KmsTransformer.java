@@ -87,7 +87,7 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
         this.polling = PeriodicTask.start("kms-status", POLL_INTERVAL, this::poll);
     }
 
-    /// What is wrong with the plugin. May wait for two of its calls.
+    /// The error of the plugin; empty if it is healthy. May wait for two of its calls.
     public Optional<String> fault() {
         return probe.fault(HEALTH_LIFETIME);
     }

@@ -15,6 +15,9 @@ import io.leme.client.kv.RangeOptions;
 import io.leme.client.kv.RangeResult;
 import io.leme.client.kv.Txn;
 import io.leme.client.kv.TxnResult;
+import io.leme.client.watch.WatchBatch;
+import io.leme.client.watch.WatchEvent;
+import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.gateway.storage.WriteAuthor;
@@ -22,12 +25,15 @@ import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.machinery.meta.WriteGuard;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A key space in a store with etcd's v3 API.
 ///
@@ -169,7 +175,7 @@ public final class EtcdKeySpace implements KeySpace {
                 : new Attempt.Lost(result.range(0).first().map(EtcdKeySpace::entry));
     }
 
-    /// For whom this thread writes.
+    /// The author of this thread's writes.
     static Author author() {
         WriteAuthor author = WriteAuthor.current();
         return new Author(
@@ -258,6 +264,76 @@ public final class EtcdKeySpace implements KeySpace {
         @Override
         public void close() {
             watcher.close();
+        }
+    }
+
+    /// Forwards the events of a watcher to the listener of a feed.
+    ///
+    /// Threads: the client makes one call at a time. While the listener waits for room in its
+    /// buffer, the client reads nothing more from this feed's stream.
+    private record FeedListener(KeySpace.Listener listener) implements WatchListener {
+        private static final Logger LOG = LoggerFactory.getLogger(EtcdKeySpace.class);
+
+        @Override
+        public void onEvents(WatchBatch batch) {
+            try {
+                forward(batch.events());
+            } catch (InterruptedException stopped) {
+                interrupted(stopped);
+            }
+        }
+
+        @Override
+        public void onProgress(long revision) {
+            try {
+                listener.onProgress(revision);
+            } catch (InterruptedException stopped) {
+                interrupted(stopped);
+            }
+        }
+
+        @Override
+        public void onCompacted(long compactRevision) {
+            listener.onEnd(
+                    new StorageFailure(
+                            StorageFailure.Kind.COMPACTED, "compacted up to " + compactRevision));
+        }
+
+        @Override
+        public void onError(StoreException error) {
+            listener.onEnd(EtcdKeySpace.translate(error));
+        }
+
+        @Override
+        public void onDisconnected(StoreException cause) {
+            LOG.info("The watch of the store is interrupted and will resume: {}", cause.text());
+        }
+
+        private void forward(List<WatchEvent> events) throws InterruptedException {
+            int next = 0;
+            while (next < events.size()) {
+                long revision = events.get(next).kv().modRevision();
+                List<KeySpace.KeyChange> changes = new ArrayList<>(1);
+                while (next < events.size() && events.get(next).kv().modRevision() == revision) {
+                    changes.add(changeOf(events.get(next++)));
+                }
+                listener.onRevision(revision, changes);
+            }
+        }
+
+        private static KeySpace.KeyChange changeOf(WatchEvent event) {
+            KeyValue kv = event.kv();
+            KeyValue previous = event.previous();
+            byte[] before = previous == null ? null : previous.value().array();
+            byte[] after = event.type() == WatchEvent.Type.PUT ? kv.value().array() : null;
+            return new KeySpace.KeyChange(
+                    kv.key().toUtf8(), before, after, after != null && kv.version() == 1);
+        }
+
+        private void interrupted(InterruptedException cause) {
+            Thread.currentThread().interrupt();
+            listener.onEnd(
+                    new StorageFailure(StorageFailure.Kind.UNAVAILABLE, "interrupted", cause));
         }
     }
 }

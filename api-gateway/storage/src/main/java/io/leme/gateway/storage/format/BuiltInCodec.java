@@ -165,12 +165,7 @@ final class BuiltInCodec implements ObjectCodec {
     }
 
     @Override
-    public void remember(byte[] json) {
-        own.remember(json);
-    }
-
-    @Override
-    public boolean isServedAsIs(byte[] json) {
-        return own.hasOwnForm(json);
+    public OwnJson ownJson() {
+        return own;
     }
 }

@@ -32,9 +32,6 @@ sealed interface ObjectCodec permits BuiltInCodec, JsonCodec {
     /// @return empty if there is none
     Optional<byte[]> encodeSmaller(ObjectNode object, @Nullable UnknownFields unknown);
 
-    /// Notes that the gateway has written this text of an object.
-    void remember(byte[] json);
-
-    /// Whether [#decode] returns this text, which the gateway has made, without a change.
-    boolean isServedAsIs(byte[] json);
+    /// Recognizes the texts that [#decode] returns unchanged.
+    OwnJson ownJson();
 }

@@ -59,8 +59,8 @@ public final class ObjectValues {
                 ValueTransformer.IDENTITY);
     }
 
-    /// The same values, for a reader of the past. There, a value whose key has been retired is no
-    /// fault of the cluster, so it is not logged.
+    /// The same values, for reads of the history. A value with a retired encryption key is expected
+    /// there, so it is not logged.
     public ObjectValues reportingTo(Runnable unreadable) {
         var past = new ObjectValues(type, codec, transformer, definitionTransformer);
         past.onUnreadable = unreadable;
@@ -156,7 +156,7 @@ public final class ObjectValues {
         if (plain.isPresent()) {
             return readBack(name, plain.get(), unknown);
         }
-        codec.remember(json);
+        codec.ownJson().remember(json);
         return new NewValue(name, object, json, json, null);
     }
 
@@ -182,7 +182,7 @@ public final class ObjectValues {
     /// @throws ApiException if no value can be stored at present
     public byte[] toStorage(String key, NewValue value) {
         byte[] stored = transformer.toStorage(key, value.plain());
-        if (value.unknown() == null && codec.isServedAsIs(value.json())) {
+        if (value.unknown() == null && codec.ownJson().hasOwnForm(value.json())) {
             ownWrites.add(key, stored, value);
         }
         return stored;

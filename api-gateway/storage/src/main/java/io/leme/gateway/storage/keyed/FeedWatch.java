@@ -1,6 +1,5 @@
 package io.leme.gateway.storage.keyed;
 
-import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.StoredType;
@@ -13,7 +12,6 @@ import io.leme.gateway.storage.watch.ObjectChange;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,10 +49,7 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
                     case WatchQuery.Start.After(long after) -> after;
                     case WatchQuery.Start.Now _ -> keys.read(type.keyPrefix()).revision();
                     case WatchQuery.Start.WithState state -> {
-                        ObjectPage page =
-                                pages.read(
-                                        new ListQuery(
-                                                query.stateSelection(), state.version(), 0, ""));
+                        ObjectPage page = pages.read(query.stateQuery(state.version()));
                         items = page.items();
                         yield page.resourceVersion();
                     }
@@ -65,19 +60,10 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
 
     /// As [io.leme.gateway.storage.ObjectStore#follow].
     static ObjectWatch follow(
-            KeySpace keys,
-            StoredType type,
-            PageReader pages,
-            long revision,
-            LongSupplier nanoTime) {
-        BufferedWatch session =
-                BufferedWatch.open(
-                        WatchQuery.everythingAfter(revision),
-                        type.fields(),
-                        List.of(),
-                        revision,
-                        nanoTime);
-        return new FeedWatch(type, session, pages, true).openFeed(keys, revision);
+            KeySpace keys, StoredType type, PageReader pages, long after, LongSupplier nanoTime) {
+        WatchQuery query = WatchQuery.everythingAfter(after);
+        var session = BufferedWatch.open(query, type.fields(), List.of(), after, nanoTime);
+        return new FeedWatch(type, session, pages, true).openFeed(keys, after);
     }
 
     private FeedWatch openFeed(KeySpace keys, long revision) {
@@ -170,21 +156,11 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
 
     @Override
     public void onEnd(StorageFailure why) {
-        ApiStatus status =
-                switch (why.kind()) {
-                    case COMPACTED ->
-                            ApiErrors.expired(
-                                            "The resourceVersion for the provided watch is "
-                                                    + "too old.")
-                                    .status();
-                    case UNAVAILABLE,
-                            OVERLOADED,
-                            UNKNOWN_OUTCOME,
-                            FUTURE_REVISION,
-                            TOO_LARGE,
-                            BROKEN ->
-                            ApiErrors.internal(why.text()).status();
-                };
-        session.fail(status);
+        ApiException error =
+                why.kind() == StorageFailure.Kind.COMPACTED
+                        ? ApiErrors.expired(
+                                "The resourceVersion for the provided watch is too old.")
+                        : ApiErrors.internal(why.text());
+        session.fail(error.status());
     }
 }

@@ -147,17 +147,7 @@ final class GuaranteedUpdate {
                         key(),
                         value,
                         () -> confirmed(state).isProtobuf(),
-                        bytes ->
-                                updates
-                                        ? errors.call(
-                                                "update",
-                                                () ->
-                                                        keys.put(
-                                                                key(),
-                                                                bytes,
-                                                                state.revision(),
-                                                                guards))
-                                        : creation.put("update", name, bytes, guards));
+                        bytes -> put(state, bytes, guards));
         return switch (write.attempt()) {
             case KeySpace.Attempt.Done(long revision) ->
                     done(
@@ -166,6 +156,12 @@ final class GuaranteedUpdate {
             case KeySpace.Attempt.Lost(Optional<KeySpace.Entry> newer) ->
                     new AttemptResult.Retry(state(newer));
         };
+    }
+
+    private KeySpace.Attempt put(State state, byte[] bytes, List<WriteGuard> guards) {
+        return state.object().isPresent()
+                ? errors.call("update", () -> keys.put(key(), bytes, state.revision(), guards))
+                : creation.put("update", name, bytes, guards);
     }
 
     private AttemptResult delete(State state, ObjectNode last, List<WriteGuard> guards) {
@@ -186,7 +182,7 @@ final class GuaranteedUpdate {
     }
 
     private State read() {
-        return state(errors.call("update", () -> keys.read(key())).entries().stream().findFirst());
+        return state(errors.call("update", () -> keys.read(key())).first());
     }
 
     private State state(Optional<KeySpace.Entry> entry) {

@@ -88,7 +88,7 @@ public final class KeyObjectStore implements ObjectStore {
     private Optional<KeySpace.Entry> read(NamespacedName name, ReadVersion version) {
         KeySpace.Found found = errors.call("get", () -> keys.read(key(name)));
         pages.requireReached(version, found.revision());
-        return found.entries().stream().findFirst();
+        return found.first();
     }
 
     private ApiObject readable(KeySpace.Entry entry) {
@@ -145,8 +145,8 @@ public final class KeyObjectStore implements ObjectStore {
     @Override
     public void deleteUnreadable(NamespacedName name, boolean dryRun) {
         KeySpace.Entry entry =
-                errors.call("delete", () -> keys.read(key(name))).entries().stream()
-                        .findFirst()
+                errors.call("delete", () -> keys.read(key(name)))
+                        .first()
                         .orElseThrow(() -> missing(name));
         if (decode(entry).readError() == null) {
             throw ApiErrors.conflict(

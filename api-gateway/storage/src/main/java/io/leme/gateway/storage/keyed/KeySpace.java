@@ -28,6 +28,10 @@ public interface KeySpace {
         public Found {
             entries = List.copyOf(entries);
         }
+
+        public Optional<Entry> first() {
+            return entries.stream().findFirst();
+        }
     }
 
     /// The result of a conditional write.

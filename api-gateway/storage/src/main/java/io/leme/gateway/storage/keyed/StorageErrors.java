@@ -8,25 +8,16 @@ import io.leme.machinery.meta.status.ApiStatus;
 import java.util.function.Supplier;
 
 /// Converts failures of a key space into errors for the client.
-final class StorageErrors {
+record StorageErrors(GroupResource resource) {
     private static final String EXPIRED_LIST =
-            "The resourceVersion for the provided list is " + "too old.";
+            "The resourceVersion for the provided list is too old.";
     private static final String EXPIRED_TOKEN =
-            "The provided continue parameter is too old to display a consistent list result. "
-                    + "You can start a new list"
-                    + " without the continue parameter, or use the continue token in this "
-                    + "response to retrieve the"
-                    + " remainder of the results. Continuing with the provided token results in "
-                    + "an inconsistent list -"
-                    + " objects that were created, modified, or deleted between the time the "
-                    + "first chunk was returned"
-                    + " and now may show up in the list.";
-
-    private final GroupResource resource;
-
-    StorageErrors(GroupResource resource) {
-        this.resource = resource;
-    }
+            "The provided continue parameter is too old to display a consistent list "
+                    + "result. You can start a new list without the continue parameter, or use the"
+                    + " continue token in this response to retrieve the remainder of the results. "
+                    + "Continuing with the provided token results in an inconsistent list - "
+                    + "objects that were created, modified, or deleted between the time the first "
+                    + "chunk was returned and now may show up in the list.";
 
     /// Calls the key space.
     ///

@@ -1,5 +1,7 @@
 package io.leme.gateway.storage.keyed;
 
+import org.jspecify.annotations.Nullable;
+
 /// An operation of a key space failed.
 public final class StorageFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -27,12 +29,10 @@ public final class StorageFailure extends RuntimeException {
 
     /// @param text error message of the store
     public StorageFailure(Kind kind, String text) {
-        super(text, null, false, false);
-        this.kind = kind;
-        this.text = text;
+        this(kind, text, null);
     }
 
-    public StorageFailure(Kind kind, String text, Throwable cause) {
+    public StorageFailure(Kind kind, String text, @Nullable Throwable cause) {
         super(text, cause, false, false);
         this.kind = kind;
         this.text = text;

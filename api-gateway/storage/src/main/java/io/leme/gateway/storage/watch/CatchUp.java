@@ -7,8 +7,12 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -129,7 +133,7 @@ public final class CatchUp implements AutoCloseable {
                 || failure.is(StatusReason.TIMEOUT);
     }
 
-    /// An expired list speaks of a continue token, which the client has not sent.
+    /// The error of an expired list mentions a continue token, which the client has not sent.
     private static ApiStatus statusOf(ApiException failure) {
         return failure.is(StatusReason.EXPIRED)
                 ? ApiErrors.expired("The resourceVersion for the provided watch is too old.")
@@ -188,5 +192,98 @@ public final class CatchUp implements AutoCloseable {
         var _ = changeReader.shutdownNow();
         var _ = stateReaders.shutdownNow();
         feeds.close();
+    }
+
+    /// The few feeds that stay open between two reads, because a new one costs the store what it
+    /// reads ahead.
+    ///
+    /// Threads: any.
+    private static final class IdleFeeds {
+        private static final int MAX_FEEDS = 4;
+
+        /// So many revisions are cheaper to skip than to open a feed.
+        private static final int MAX_SKIPPED_REVISIONS = 256;
+
+        private final Queue<Idle> idle = new ArrayDeque<>();
+        private final LongSupplier nanoTime;
+        private boolean closed;
+
+        /// @param position the last revision that was read from it
+        private record Idle(ChangeHistory history, long position, ChangeFeed feed, long nanos) {}
+
+        IdleFeeds(LongSupplier nanoTime) {
+            this.nanoTime = nanoTime;
+        }
+
+        /// Takes the nearest feed of a type that has not passed a revision.
+        synchronized Optional<ChangeFeed> take(ChangeHistory history, long after) {
+            Optional<Idle> nearest =
+                    idle.stream()
+                            .filter(each -> each.history.equals(history) && each.position <= after)
+                            .filter(each -> after - each.position <= MAX_SKIPPED_REVISIONS)
+                            .max(Comparator.comparingLong(Idle::position));
+            nearest.ifPresent(idle::remove);
+            return nearest.map(Idle::feed);
+        }
+
+        synchronized void put(ChangeHistory history, long position, ChangeFeed feed) {
+            idle.add(new Idle(history, position, feed, nanoTime.getAsLong()));
+            if (idle.size() > MAX_FEEDS || closed) {
+                idle.remove().feed.close();
+            }
+        }
+
+        synchronized void closeBefore(long nanos) {
+            while (!idle.isEmpty() && idle.element().nanos - nanos <= 0) {
+                idle.remove().feed.close();
+            }
+        }
+
+        synchronized void close() {
+            closed = true;
+            closeBefore(nanoTime.getAsLong());
+        }
+    }
+
+    /// Bounds the memory of data that was read back from the stores. The oldest entry is released
+    /// first, even if a watch still needs it; the latest is kept whatever its size.
+    ///
+    /// Threads: any that holds no lock of a watch.
+    private static final class ReadBack {
+        private final LongSupplier nanoTime;
+        private final long limitBytes;
+        private final Queue<Held> held = new ArrayDeque<>();
+        private long bytes;
+
+        private record Held(long bytes, Runnable release, long nanos) {}
+
+        ReadBack(long limitBytes, LongSupplier nanoTime) {
+            this.nanoTime = nanoTime;
+            this.limitBytes = limitBytes;
+        }
+
+        synchronized long bytes() {
+            return bytes;
+        }
+
+        synchronized void add(long addedBytes, Runnable release) {
+            while (!held.isEmpty() && bytes + addedBytes > limitBytes) {
+                releaseOldest();
+            }
+            held.add(new Held(addedBytes, release, nanoTime.getAsLong()));
+            bytes += addedBytes;
+        }
+
+        synchronized void releaseBefore(long nanos) {
+            while (!held.isEmpty() && held.element().nanos - nanos <= 0) {
+                releaseOldest();
+            }
+        }
+
+        private void releaseOldest() {
+            Held oldest = held.remove();
+            bytes -= oldest.bytes;
+            oldest.release.run();
+        }
     }
 }

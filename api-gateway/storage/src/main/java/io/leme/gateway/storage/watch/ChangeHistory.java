@@ -123,7 +123,7 @@ public final class ChangeHistory {
         last = reached;
     }
 
-    /// Begins anew, without any way back before a revision.
+    /// Clears the history; earlier revisions count as expired.
     synchronized void restartAt(long reached) {
         shrinkTo(0);
         entries.clear();

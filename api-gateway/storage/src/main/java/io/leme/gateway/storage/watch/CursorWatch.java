@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A watch of a cached type. It has no buffer, only a position in the history, so its reader may be
-/// as slow as it likes. Where the history has a gap, it asks [CatchUp] to fill it.
+/// arbitrarily slow. Where the history has a gap, it asks [CatchUp] to fill it.
 ///
 /// It is *offered* the revisions that have an event for it. Once it has read the last of them, it
 /// is as far as the cache without looking at any other.
@@ -68,7 +68,7 @@ public final class CursorWatch extends TimedWatch {
         }
     }
 
-    /// Lets go of those objects. The watch reads the rest of them from the store.
+    /// Releases those objects. The watch reads the rest of them from the store.
     public void releaseSnapshot() {
         withState(InitialState::releaseSnapshot);
     }

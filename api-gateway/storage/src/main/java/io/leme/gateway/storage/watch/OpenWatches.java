@@ -161,7 +161,7 @@ public final class OpenWatches {
         }
     }
 
-    /// Begins anew at a revision. The watches end with 410, so that their clients list again.
+    /// Restarts at a revision. The watches end with 410, so that their clients list again.
     public void restartAt(long reached) {
         ApiStatus expired = ApiErrors.tooOldResourceVersion(history.revision(), reached).status();
         forEach(watch -> watch.fail(expired));

@@ -48,7 +48,7 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
         this.bookmarkNanos = now + BOOKMARK_EVERY.toNanos();
     }
 
-    /// The next signal that is at hand; never waits.
+    /// The next available signal; never waits.
     abstract @Nullable WatchSignal take();
 
     /// Whether the reader has the whole initial state and all events up to [#deliveredRevision].
@@ -61,7 +61,7 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
 
     abstract long deliveredRevision();
 
-    /// Lets go of all that is unread.
+    /// Discards the unread signals.
     abstract void discard();
 
     /// Runs `action` once when the watch ends, or at once if it has ended.
