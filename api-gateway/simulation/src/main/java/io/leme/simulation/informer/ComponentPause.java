@@ -31,8 +31,8 @@ public final class ComponentPause {
         }
     }
 
-    /// Has the components drop what they remember beside the objects, and lets them go on. The
-    /// informers must have reported the restored objects by now.
+    /// Clears the in-memory state of the components, and resumes them. The informers must have
+    /// reported the restored objects by now.
     public void end() {
         try {
             resets.forEach(Runnable::run);
@@ -56,7 +56,7 @@ public final class ComponentPause {
         }
     }
 
-    /// @return takes the action out again
+    /// @return unregisters the action
     Runnable atEnd(Runnable action) {
         resets.add(action);
         return () -> resets.remove(action);

@@ -101,10 +101,7 @@ public final class ControllerContext implements AutoCloseable {
     ///
     /// @param listener may read informers and enqueue keys, and must not block
     public void listen(Informer informer, Consumer<Change> listener) {
-        subscriptions.add(() -> {
-            informer.addListener(listener);
-            onStop(() -> informer.removeListener(listener));
-        });
+        subscriptions.add(() -> subscribe(informer, listener));
     }
 
     /// Like [#listen], for a sync that is the first to need a kind. It returns when the informer is
@@ -114,9 +111,13 @@ public final class ControllerContext implements AutoCloseable {
         if (!tryAwaitWrites()) {
             throw ApiErrors.serviceUnavailable("the component has stopped");
         }
+        subscribe(informer, listener);
+        return informer;
+    }
+
+    private void subscribe(Informer informer, Consumer<Change> listener) {
         informer.addListener(listener);
         onStop(() -> informer.removeListener(listener));
-        return informer;
     }
 
     /// A controller that works from [#start] on.

@@ -7,7 +7,7 @@ import java.time.Instant;
 
 /// Edits of a status that several controllers need.
 public final class Statuses {
-    /// The condition of a pod that is about to be deleted through no fault of its own.
+    /// The condition of a pod that is about to be deleted because of a disruption.
     public static final String DISRUPTION_TARGET = "DisruptionTarget";
 
     private Statuses() {}

@@ -8,7 +8,7 @@ import io.leme.machinery.view.ServiceType;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/// A Service whose load balancer is the simulation's to provide.
+/// A Service whose load balancer the simulation provides.
 ///
 /// Its addresses follow from the Service alone. So they are the same after a restart, and can be
 /// told from those that others have written.

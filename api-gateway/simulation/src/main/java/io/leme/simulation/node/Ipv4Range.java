@@ -31,13 +31,7 @@ record Ipv4Range(long first, long size) {
 
     /// @param offset from the first address
     String address(long offset) {
-        long bits = first + offset;
-        return (bits >> 24)
-                + "."
-                + (bits >> 16 & 0xFF)
-                + "."
-                + (bits >> 8 & 0xFF)
-                + "."
-                + (bits & 0xFF);
+        long ip = first + offset;
+        return (ip >> 24) + "." + (ip >> 16 & 0xFF) + "." + (ip >> 8 & 0xFF) + "." + (ip & 0xFF);
     }
 }

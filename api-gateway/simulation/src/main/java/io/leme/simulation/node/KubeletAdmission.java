@@ -9,7 +9,7 @@ import io.leme.machinery.placement.ResourceVector;
 import io.leme.machinery.placement.Taint;
 import io.leme.machinery.placement.Tolerations;
 import io.leme.machinery.view.Condition;
-import io.leme.simulation.node.pod.PodHost;
+import io.leme.simulation.node.pod.PodHost.Refusal;
 import io.leme.simulation.node.pod.PodResize;
 import io.leme.simulation.node.pod.SysctlAllowlist;
 import java.util.List;
@@ -23,33 +23,31 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
     private static final String OS_LABEL = "kubernetes.io/os";
 
     /// Empty if the pod is admitted.
-    Optional<PodHost.Refusal> refusal() {
+    Optional<Refusal> refusal() {
         return new SysctlAllowlist(node)
                 .refusal(pod.spec())
-                .map(message -> new PodHost.Refusal("SysctlForbidden", message))
+                .map(message -> new Refusal("SysctlForbidden", message))
                 .or(this::otherOperatingSystem)
                 .or(this::misfit);
     }
 
-    private Optional<PodHost.Refusal> otherOperatingSystem() {
+    private Optional<Refusal> otherOperatingSystem() {
         String own = node.labels().path(OS_LABEL).asText("linux");
         if (!pod.labels().path(OS_LABEL).asText(own).equals(own)) {
-            return Optional.of(
-                    new PodHost.Refusal(
-                            "PodOSSelectorNodeLabelDoesNotMatch",
-                            "Failed to admit pod as the `kubernetes.io/os` label doesn't match node"
-                                    + " label"));
+            return refuse(
+                    "PodOSSelectorNodeLabelDoesNotMatch",
+                    "Failed to admit pod as the `kubernetes.io/os` label doesn't match node"
+                            + " label");
         }
         if (!pod.spec().at("/os/name").asText(own).equals(own)) {
-            return Optional.of(
-                    new PodHost.Refusal(
-                            "PodOSNotSupported",
-                            "Failed to admit pod as the OS field doesn't match node OS"));
+            return refuse(
+                    "PodOSNotSupported",
+                    "Failed to admit pod as the OS field doesn't match node OS");
         }
         return Optional.empty();
     }
 
-    private Optional<PodHost.Refusal> misfit() {
+    private Optional<Refusal> misfit() {
         ResourceVector wanted = wanted(pod).with(ResourceVector.PODS, 1);
         // Adding up the neighbors is the costly part, and many pods request nothing.
         boolean asks =
@@ -57,25 +55,24 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
         ResourceVector used =
                 (asks ? used() : ResourceVector.NONE).with(ResourceVector.PODS, neighbors.size());
         return lacking(wanted, used)
-                .map(name -> new PodHost.Refusal("OutOf" + name, shortage(name, wanted, used)))
+                .map(name -> new Refusal("OutOf" + name, shortage(name, wanted, used)))
                 .or(this::mismatch);
     }
 
     /// Empty if the node has room for the resources in the spec.
-    Optional<PodHost.Refusal> resizeRefusal() {
+    Optional<Refusal> resizeRefusal() {
         ResourceVector wanted = wanted(new KubeObject(pod.kind(), pod.copy().without("status")));
         Optional<String> impossible = lacking(wanted, ResourceVector.NONE);
         if (impossible.isPresent()) {
             String name = impossible.get();
-            return Optional.of(
-                    new PodHost.Refusal(
-                            "Infeasible",
-                            "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
-                                    .formatted(name, wanted.get(name), allocatable().get(name))));
+            return refuse(
+                    "Infeasible",
+                    "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
+                            .formatted(name, wanted.get(name), allocatable().get(name)));
         }
         ResourceVector used = used();
         return lacking(wanted, used)
-                .map(name -> new PodHost.Refusal("Deferred", shortage(name, wanted, used)));
+                .map(name -> new Refusal("Deferred", shortage(name, wanted, used)));
     }
 
     /// A kubelet ignores the extended resources that its node does not have at all, and those that
@@ -128,7 +125,7 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
                 .formatted(name, wanted.get(name), used.get(name), allocatable().get(name));
     }
 
-    private Optional<PodHost.Refusal> mismatch() {
+    private Optional<Refusal> mismatch() {
         if (!RequiredNodeAffinity.of(pod.spec()).matches(node)) {
             return failed("NodeAffinity", "didn't match Pod's node affinity/selector");
         }
@@ -144,9 +141,11 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
                 : failed("TaintToleration", "had taints that the pod didn't tolerate");
     }
 
-    private static Optional<PodHost.Refusal> failed(String predicate, String why) {
-        return Optional.of(
-                new PodHost.Refusal(
-                        predicate, "Predicate " + predicate + " failed: node(s) " + why));
+    private static Optional<Refusal> failed(String predicate, String why) {
+        return refuse(predicate, "Predicate " + predicate + " failed: node(s) " + why);
+    }
+
+    private static Optional<Refusal> refuse(String reason, String message) {
+        return Optional.of(new Refusal(reason, message));
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.simulation.node;
 
+import static io.leme.simulation.node.pod.PodChecks.firstFailure;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -14,7 +16,6 @@ import io.leme.simulation.node.pod.PodChecks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Finds the ConfigMaps, Secrets and claims that a pod needs and that are not there. The messages
 /// are those of a kubelet.
@@ -45,17 +46,17 @@ final class MissingReferences {
     }
 
     Optional<String> mountFailure(KubeObject pod) {
-        return first(pod.asPod().volumes(), volume -> volumeFailure(pod, volume))
+        return firstFailure(pod.asPod().volumes(), volume -> volumeFailure(pod, volume))
                 .filter(_ -> !ignores(pod));
     }
 
     Optional<String> environmentFailure(KubeObject pod, JsonNode container) {
-        return first(
+        return firstFailure(
                         container.path("envFrom"),
                         from ->
                                 absent(configMaps, pod, from.path("configMapRef"))
                                         .or(() -> absent(secrets, pod, from.path("secretRef"))))
-                .or(() -> first(container.path("env"), each -> variableFailure(pod, each)));
+                .or(() -> firstFailure(container.path("env"), each -> variableFailure(pod, each)));
     }
 
     boolean ignores(KubeObject pod) {
@@ -80,7 +81,7 @@ final class MissingReferences {
         }
         return sourceFailure(pod, volume)
                 .or(() ->
-                        first(
+                        firstFailure(
                                 volume.path("projected").path("sources"),
                                 source -> sourceFailure(pod, source)))
                 .map(why -> "MountVolume.SetUp failed for volume \"%s\" : %s".formatted(name, why));
@@ -113,7 +114,7 @@ final class MissingReferences {
                         : "configmap references non-existent config key: ";
         return absent(objects, pod, reference)
                 .or(() ->
-                        first(
+                        firstFailure(
                                 reference.path("items"),
                                 item ->
                                         absentKey(objects, pod, reference, item)
@@ -172,10 +173,5 @@ final class MissingReferences {
         return reference.path("optional").asBoolean() || name.equals(AssumedObjects.ROOT_CA)
                 ? ""
                 : name;
-    }
-
-    private static Optional<String> first(
-            JsonNode list, Function<JsonNode, Optional<String>> failure) {
-        return list.valueStream().map(failure).flatMap(Optional::stream).findFirst();
     }
 }

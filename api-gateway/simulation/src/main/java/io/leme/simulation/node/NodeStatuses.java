@@ -73,9 +73,7 @@ final class NodeStatuses {
         if (!firstReport) {
             allocatable.properties().removeIf(each -> each.getKey().contains("/"));
         }
-        allocatable
-                .properties()
-                .forEach(each -> capacity.putIfAbsent(each.getKey(), each.getValue()));
+        allocatable.forEachEntry(capacity::putIfAbsent);
         CAPACITY.forEach((name, amount) -> capacity.putIfAbsent(name, TextNode.valueOf(amount)));
         for (Map.Entry<String, JsonNode> each : capacity.properties()) {
             String name = each.getKey();

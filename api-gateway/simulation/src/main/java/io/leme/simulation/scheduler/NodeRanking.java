@@ -61,7 +61,7 @@ final class NodeRanking {
         add(totals, SPREAD_WEIGHT, SpreadScore.of(pod, nodes, model, siblings));
         add(totals, 1, leastAllocated(pod.footprint(), nodes));
         add(totals, 1, balancedAllocation(pod.footprint(), nodes));
-        add(totals, 1, imageLocality(pod.object().spec(), nodes, model));
+        add(totals, 1, imageLocality(pod.object().spec(), nodes));
         devices.ifPresent(
                 own -> add(totals, DEVICE_WEIGHT, scaled(each(nodes, own::preference), 0)));
         long highest = Arrays.stream(totals).max().orElseThrow();
@@ -212,8 +212,7 @@ final class NodeRanking {
     /// Prefers nodes that already have the images of a pod. An image counts by its size and by the
     /// share of the nodes that have it, so that a rare image does not draw all its pods to one
     /// node.
-    private static long[] imageLocality(
-            JsonNode podSpec, List<NodeInfo> nodes, ClusterModel model) {
+    private long[] imageLocality(JsonNode podSpec, List<NodeInfo> nodes) {
         List<String> images = imagesOf(podSpec);
         if (images.stream().allMatch(image -> model.nodesWithImage(image) == 0)) {
             return none();

@@ -179,8 +179,8 @@ public final class AssumedObjects {
         return Collections.min(List.of(pause.multipliedBy(5).dividedBy(4), LONGEST_PAUSE));
     }
 
-    /// Finds what a pod that succeeds would have written. That has to happen before anybody sees it
-    /// succeed, because Helm then deletes a hook and its role.
+    /// Finds what a pod that succeeds would have written. That has to happen before its success is
+    /// stored, because Helm then deletes a hook and its role.
     private List<Assumption> writtenBy(KubeObject pod) {
         PodCommands commands = PodCommands.ofAll(pod);
         AccountRights rights = rights(pod);

@@ -13,12 +13,12 @@ import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One search for the simulated pods that would write the objects missing in a namespace.
@@ -96,7 +96,7 @@ final class WriterSearch {
                 && (own.names(kind).contains(name) || candidate.commands().mentions(name));
     }
 
-    /// Empty for a pod of a real node, which writes what it wants by itself.
+    /// Empty for a pod of a real node, whose containers really run.
     private Optional<PodCommands> started(KubeObject pod) {
         return nodes.get("", pod.asPod().nodeName())
                 .filter(node -> node.asNode().isSimulated() && !pod.asPod().is(PodPhase.FAILED))
@@ -107,35 +107,27 @@ final class WriterSearch {
     /// kinds with a running controller count.
     private Map<String, String> declared() {
         if (declared == null) {
-            declared =
-                    rights.accounts().stream()
-                            .filter(account ->
-                                    pods.indexed(ACCOUNT, account.toString()).stream()
-                                            .anyMatch(pod ->
-                                                    pod.asPod().isActive()
-                                                            && started(pod).isPresent()))
-                            .map(rights::of)
-                            .filter(own -> own.mayCreate(ConfigKind.SECRET))
-                            .flatMap(AccountRights::controlledResources)
-                            .distinct()
-                            .flatMap(resource -> objects(resource).stream())
-                            .flatMap(object ->
-                                    target(object)
-                                            .map(name ->
-                                                    Map.entry(
-                                                            name,
-                                                            "the controller of "
-                                                                    + object.kind().kind()
-                                                                    + " "
-                                                                    + object.name()))
-                                            .stream())
-                            .collect(
-                                    Collectors.toMap(
-                                            Map.Entry::getKey,
-                                            Map.Entry::getValue,
-                                            (first, _) -> first));
+            Map<String, String> writers = new HashMap<>();
+            rights.accounts().stream()
+                    .filter(this::hasRunningPod)
+                    .map(rights::of)
+                    .filter(own -> own.mayCreate(ConfigKind.SECRET))
+                    .flatMap(AccountRights::controlledResources)
+                    .distinct()
+                    .flatMap(resource -> objects(resource).stream())
+                    .forEach(object -> {
+                        String writer =
+                                "the controller of " + object.kind().kind() + " " + object.name();
+                        target(object).ifPresent(name -> writers.putIfAbsent(name, writer));
+                    });
+            declared = writers;
         }
         return declared;
+    }
+
+    private boolean hasRunningPod(NamespacedName account) {
+        return pods.indexed(ACCOUNT, account.toString()).stream()
+                .anyMatch(pod -> pod.asPod().isActive() && started(pod).isPresent());
     }
 
     /// A kind such as SealedSecret gives its own name to the Secret.

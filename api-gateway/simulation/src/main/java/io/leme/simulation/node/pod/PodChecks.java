@@ -35,11 +35,7 @@ public final class PodChecks {
 
     /// For the event `FailedMount`.
     public Optional<String> mountFailure(KubeObject pod) {
-        return pod.asPod()
-                .volumes()
-                .valueStream()
-                .flatMap(volume -> modeFailure(pod, volume).stream())
-                .findFirst()
+        return firstFailure(pod.asPod().volumes(), volume -> modeFailure(pod, volume))
                 .or(() -> setUpFailure(pod, volume -> absentContainer(pod, volume)));
     }
 
@@ -167,5 +163,11 @@ public final class PodChecks {
                                 .noneMatch(each -> each.path("name").equals(port))
                 ? Optional.of("port " + GoText.quoted(port.asText()) + " not found")
                 : Optional.empty();
+    }
+
+    /// The failure of the first element that has one.
+    public static Optional<String> firstFailure(
+            JsonNode list, Function<JsonNode, Optional<String>> failure) {
+        return list.valueStream().map(failure).flatMap(Optional::stream).findFirst();
     }
 }

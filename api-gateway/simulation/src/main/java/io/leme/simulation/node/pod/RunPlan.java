@@ -158,11 +158,8 @@ final class RunPlan {
                 return first.plus(Delays.ENDLESS);
             }
             long period = Math.max(1, probe.path("periodSeconds").asLong(10));
-            long earlier =
-                    Math.max(
-                            0,
-                            Math.ceilDiv(
-                                    from.toEpochMilli() - first.toEpochMilli(), period * 1000));
+            long lateMillis = from.toEpochMilli() - first.toEpochMilli();
+            long earlier = Math.max(0, Math.ceilDiv(lateMillis, period * 1000));
             return first.plus(Delays.seconds((earlier + nth - 1) * period));
         }
     }

@@ -58,16 +58,13 @@ public record Stage<T>(String name, String expected, Function<String, Optional<T
     }
 
     private static Stage<BigDecimal> quantity(String name) {
+        BigDecimal most = BigDecimal.valueOf(Long.MAX_VALUE);
         return new Stage<>(
                 name,
                 "a quantity such as 250m or 1Gi",
                 text ->
                         Quantity.amount(text)
-                                .filter(amount ->
-                                        amount.signum() >= 0
-                                                && amount.compareTo(
-                                                                BigDecimal.valueOf(Long.MAX_VALUE))
-                                                        <= 0));
+                                .filter(each -> each.signum() >= 0 && each.compareTo(most) <= 0));
     }
 
     private static Optional<Integer> count(String text) {

@@ -69,15 +69,14 @@ public record SysctlAllowlist(KubeObject node) {
 
     /// The message of `SysctlForbidden`; empty if the pod may set all of its sysctls.
     public Optional<String> refusal(JsonNode podSpec) {
-        return podSpec.path("securityContext")
-                .path("sysctls")
-                .valueStream()
-                .map(each -> withDots(each.path("name").asText("")))
-                .flatMap(name ->
-                        objection(name, podSpec)
-                                .map(why -> "forbidden sysctl: " + GoText.quoted(name) + " " + why)
-                                .stream())
-                .findFirst();
+        for (JsonNode each : podSpec.path("securityContext").path("sysctls")) {
+            String name = withDots(each.path("name").asText(""));
+            Optional<String> why = objection(name, podSpec);
+            if (why.isPresent()) {
+                return Optional.of("forbidden sysctl: " + GoText.quoted(name) + " " + why.get());
+            }
+        }
+        return Optional.empty();
     }
 
     private Optional<String> objection(String name, JsonNode podSpec) {

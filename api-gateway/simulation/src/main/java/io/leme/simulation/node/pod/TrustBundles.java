@@ -29,17 +29,15 @@ public record TrustBundles(ApiClient client) {
         return PodChecks.setUpFailure(
                 pod,
                 volume ->
-                        volume.path("projected")
-                                .path("sources")
-                                .valueStream()
-                                .map(source -> source.path("clusterTrustBundle"))
-                                .filter(wanted ->
-                                        wanted.isObject() && !wanted.path("optional").asBoolean())
-                                .flatMap(wanted -> absence(wanted).stream())
-                                .findFirst());
+                        PodChecks.firstFailure(
+                                volume.path("projected").path("sources"), this::absence));
     }
 
-    private Optional<String> absence(JsonNode wanted) {
+    private Optional<String> absence(JsonNode source) {
+        JsonNode wanted = source.path("clusterTrustBundle");
+        if (!wanted.isObject() || wanted.path("optional").asBoolean()) {
+            return Optional.empty();
+        }
         String name = wanted.path("name").asText("");
         if (!name.isEmpty()) {
             return client.find(KIND, new NamespacedName("", name)).isPresent()

@@ -43,7 +43,8 @@ final class CommandLog extends OutputStream implements ShellClock {
                 new Stdio(
                         InputStream.nullInputStream(), log, OutputStream.nullOutputStream(), false);
         try {
-            var machine = AnnotatedMachine.of(container, new WrittenFiles(MAX_FILE_BYTES), log);
+            var machine =
+                    ContainerEnvironment.forShell(container, new WrittenFiles(MAX_FILE_BYTES), log);
             int _ =
                     SimulatedShell.exec(
                             machine, ContainerEnvironment.expandedCommand(container), stdio);

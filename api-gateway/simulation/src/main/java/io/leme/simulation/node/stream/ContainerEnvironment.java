@@ -2,13 +2,22 @@ package io.leme.simulation.node.stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.simulation.node.pod.VariableExpansion;
+import io.leme.simulation.node.stream.shell.ContainerFiles;
+import io.leme.simulation.node.stream.shell.ShellClock;
+import io.leme.simulation.node.stream.shell.ShellMachine;
+import io.leme.simulation.node.stream.shell.ShellMachine.Output;
+import io.leme.simulation.node.stream.shell.WrittenFiles;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The environment variables of a container: those with a value, and those from fields of the pod.
+/// The environment of a container's commands, from its spec and annotations. It has the variables
+/// with a value, and those from fields of the pod.
 final class ContainerEnvironment {
+    private static final int MAX_EXIT_CODE = 255;
+
     /// Those of the spec. A reference can't name the others, because a kubelet does not know them.
     private final Map<String, String> declared = new LinkedHashMap<>();
 
@@ -26,7 +35,42 @@ final class ContainerEnvironment {
         }
     }
 
-    static Map<String, String> of(PodContainer container) {
+    /// The container as a shell sees it.
+    static ShellMachine forShell(PodContainer container, WrittenFiles written, ShellClock clock) {
+        Map<String, String> given = new HashMap<>();
+        given.put("/etc/hostname", container.hostname() + "\n");
+        container
+                .annotation("files")
+                .map(StreamAnnotation::map)
+                .ifPresent(map ->
+                        map.forEachEntry(
+                                (path, text) -> given.put(path, StreamAnnotation.text(text))));
+        return new ShellMachine(
+                container.hostname(),
+                variables(container),
+                container.spec().path("workingDir").asText("/"),
+                new ContainerFiles(given, written, container.runId()),
+                commandLine -> answer(container, commandLine),
+                clock);
+    }
+
+    private static Optional<Output> answer(PodContainer container, String commandLine) {
+        return container
+                .annotation("exec")
+                .flatMap(annotation ->
+                        StreamAnnotation.match(annotation.map(), List.of(commandLine))
+                                .map(found -> output(annotation, found)));
+    }
+
+    private static Output output(StreamAnnotation annotation, JsonNode found) {
+        JsonNode answer = annotation.answer(found, List.of("stdout", "stderr", "exitCode"));
+        return new Output(
+                StreamAnnotation.text(answer.path("stdout")),
+                StreamAnnotation.text(answer.path("stderr")),
+                annotation.number(answer, "exitCode", 0, MAX_EXIT_CODE).orElse(0));
+    }
+
+    private static Map<String, String> variables(PodContainer container) {
         Map<String, String> variables = new LinkedHashMap<>();
         variables.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
         variables.put("HOSTNAME", container.hostname());

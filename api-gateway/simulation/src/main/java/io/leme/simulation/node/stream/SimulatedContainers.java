@@ -64,7 +64,7 @@ public final class SimulatedContainers {
     public int exec(ObjectNode pod, String container, List<String> command, Stdio stdio)
             throws IOException, InterruptedException {
         var target = new PodContainer(pod, container);
-        var machine = AnnotatedMachine.of(target, written, new LiveClock(target, pods));
+        var machine = ContainerEnvironment.forShell(target, written, new LiveClock(target, pods));
         return SimulatedShell.exec(machine, command, stdio);
     }
 

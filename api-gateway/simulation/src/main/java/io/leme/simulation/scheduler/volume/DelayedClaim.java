@@ -3,6 +3,7 @@ package io.leme.simulation.scheduler.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.selector.LabelRequirement;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.placement.NodeSelector;
@@ -157,8 +158,7 @@ record DelayedClaim(
         private static LabelSelector topology(JsonNode term) {
             List<LabelRequirement> requirements = new ArrayList<>();
             for (JsonNode each : term.path("matchLabelExpressions")) {
-                List<String> values =
-                        each.path("values").valueStream().map(JsonNode::asText).toList();
+                List<String> values = TextList.of(each.path("values"));
                 requirements.add(
                         new LabelRequirement.In(each.path("key").asText(), Set.copyOf(values)));
             }

@@ -7,7 +7,7 @@ import java.time.Instant;
 public interface ShellClock {
     Instant now();
 
-    /// Asked before each command.
+    /// Checked before each command.
     boolean isRunning();
 
     /// Returns early if the container ends.

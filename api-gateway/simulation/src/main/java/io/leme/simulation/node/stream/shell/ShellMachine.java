@@ -2,25 +2,19 @@ package io.leme.simulation.node.stream.shell;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// The container in which a shell runs.
-public interface ShellMachine {
+///
+/// @param environment changed by the shell
+/// @param answers maps a command, its words joined by spaces, to the output that replaces its run
+public record ShellMachine(
+        String hostname,
+        Map<String, String> environment,
+        String workingDirectory,
+        ContainerFiles files,
+        Function<String, Optional<Output>> answers,
+        ShellClock clock) {
     /// The output and the exit code of a command.
-    record Output(String stdout, String stderr, int exitCode) {}
-
-    String hostname();
-
-    /// A new map.
-    Map<String, String> environment();
-
-    String workingDirectory();
-
-    ContainerFiles files();
-
-    /// The answer to a command, which replaces what the shell would do.
-    ///
-    /// @param commandLine its words, joined by spaces
-    Optional<Output> answer(String commandLine);
-
-    ShellClock clock();
+    public record Output(String stdout, String stderr, int exitCode) {}
 }

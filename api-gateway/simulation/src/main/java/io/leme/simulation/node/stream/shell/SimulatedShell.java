@@ -81,7 +81,7 @@ public final class SimulatedShell {
         if (!machine.clock().isRunning()) {
             return exit(KILLED);
         }
-        Optional<ShellMachine.Output> answer = machine.answer(String.join(" ", words));
+        Optional<ShellMachine.Output> answer = machine.answers().apply(String.join(" ", words));
         String name = baseName(words.getFirst());
         var call = new Invocation(this, words.subList(1, words.size()), stdio);
         try {
