@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -68,7 +69,12 @@ class CustomValuesTest extends EngineFixture {
                         + "}}}}}}]}}");
         controller =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, new NoServices(), current::set);
+                        catalog,
+                        served.dependencies(),
+                        stores,
+                        new NoServices(),
+                        current::set,
+                        Activity.STANDARD);
     }
 
     @AfterEach

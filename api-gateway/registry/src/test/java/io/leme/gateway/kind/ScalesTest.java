@@ -4,6 +4,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -81,7 +82,12 @@ class ScalesTest extends EngineFixture {
         AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
+                        catalog,
+                        served.dependencies(),
+                        stores,
+                        new NoServices(),
+                        current::set,
+                        Activity.STANDARD)) {
             create(
                     resource("apiextensions.k8s.io", "customresourcedefinitions"),
                     "{'metadata':{'name':'boats.a.example'},'spec':{'group':'a.example',"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.controller.garbage.GarbageCollector;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
@@ -43,7 +44,12 @@ class CustomKindsTest extends EngineFixture {
                         + "definition is terminating";
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
+                        catalog,
+                        served.dependencies(),
+                        stores,
+                        new NoServices(),
+                        current::set,
+                        Activity.STANDARD)) {
             define("v1");
             create(boats("v1"), "{'metadata':{'name':'one','finalizers':['x.y/hold']}}");
             inForce(() ->
@@ -80,7 +86,12 @@ class CustomKindsTest extends EngineFixture {
         builtIn.requireAbsent(boats);
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
+                        catalog,
+                        served.dependencies(),
+                        stores,
+                        new NoServices(),
+                        current::set,
+                        Activity.STANDARD)) {
             define("v1");
             eventually(() ->
                     definitions.get(DEFINITION, "").tree().toString().contains("Established"));
@@ -107,7 +118,8 @@ class CustomKindsTest extends EngineFixture {
                                 all -> {
                                     collector.follow(all);
                                     current.set(all);
-                                })) {
+                                },
+                                Activity.STANDARD)) {
             define("v1");
             inForce(() ->
                     change(
@@ -139,7 +151,12 @@ class CustomKindsTest extends EngineFixture {
     void whoWritesTheStatusChangesNothingElse() {
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
+                        catalog,
+                        served.dependencies(),
+                        stores,
+                        new NoServices(),
+                        current::set,
+                        Activity.STANDARD)) {
             ObjectNode definition = definition("v1");
             ((ObjectNode) definition.at("/spec/versions/0"))
                     .putObject("subresources")

@@ -1,7 +1,6 @@
 package io.leme.gateway.kind.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.webhook.ConfiguredWebhook;
@@ -68,8 +67,7 @@ final class ConversionWebhookClient {
         review.put("kind", REVIEW).put("apiVersion", GROUP + reviewVersion);
         ObjectNode request = review.putObject("request");
         request.put("uid", uid).put("desiredAPIVersion", apiVersion);
-        ArrayNode sent = request.putArray("objects");
-        objects.forEach(sent::add);
+        request.putArray("objects").addAll(objects);
 
         JsonNode response = post(review).path("response");
         // Answers of v1beta1 need no uid.

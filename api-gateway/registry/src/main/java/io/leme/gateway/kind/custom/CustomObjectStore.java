@@ -99,7 +99,7 @@ final class CustomObjectStore extends ConvertingStore {
         private final boolean selects;
         private final ObjectWatch stored;
 
-        /// Comes in the place of all further signals.
+        /// If set, replaces all further signals.
         private @Nullable WatchSignal last;
 
         GenerationWatch(WatchQuery query) {

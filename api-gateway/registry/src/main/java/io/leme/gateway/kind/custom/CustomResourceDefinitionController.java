@@ -1,7 +1,10 @@
 package io.leme.gateway.kind.custom;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.config.Activity;
+import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceReflector;
@@ -10,6 +13,7 @@ import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.registry.generic.ManagedFieldsTracker;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.registry.generic.StoredResource;
+import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.ObjectWatch;
@@ -20,12 +24,20 @@ import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,18 +107,9 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
     /// @param builtIn the built-in kinds
     /// @param services finds those of conversion webhooks
     /// @param published receives each new catalog of built-in and custom kinds
-    /// @throws io.leme.machinery.meta.status.ApiException if the store can't be reached
-    public static CustomResourceDefinitionController start(
-            ResourceCatalog builtIn,
-            ResourceDependencies parts,
-            ObjectStores stores,
-            ServiceResolver services,
-            Consumer<ResourceCatalog> published) {
-        return start(builtIn, parts, stores, services, published, Activity.STANDARD);
-    }
-
     /// @param activity without upkeep, definitions get no status and are not finalized. Without
     ///   calls of servers, a kind with a conversion webhook is served in its storage version alone.
+    /// @throws io.leme.machinery.meta.status.ApiException if the store can't be reached
     public static CustomResourceDefinitionController start(
             ResourceCatalog builtIn,
             ResourceDependencies parts,
@@ -177,9 +180,8 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         ObjectNode tree = generation.shared(definition.tree());
         CustomResourceDefinitionVersion stored = CustomResourceDefinitionVersion.stored(tree);
         GroupResource resource = stored.definition().resource().groupResource();
-        ObjectStore objects =
-                stores.of(strategy(stored))
-                        .withPrecondition(AdmittingDefinition.of(definition, resource));
+        var admitting = AdmittingDefinition.of(definition, resource);
+        ObjectStore objects = stores.of(strategy(stored)).withPrecondition(admitting);
         // Field managers may have written in versions that are no longer served.
         Map<String, VersionConversion> conversions = new HashMap<>();
         for (CustomResourceDefinitionVersion version : stored.all()) {
@@ -191,9 +193,7 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
                             : conversion(tree, version, stored));
         }
         ResourceDependencies guarded =
-                definition.meta().isTerminating()
-                        ? parts.withFirstPlugin(new TerminatingDefinitionAdmission())
-                        : parts;
+                definition.meta().isTerminating() ? parts.withFirstPlugin(admitting) : parts;
         List<SelectableField> fields = new ArrayList<>();
         boolean convertible = activity.callsServers() || !hasWebhook(tree);
         for (CustomResourceDefinitionVersion version :
@@ -292,5 +292,95 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         CustomResourceStrategy strategy =
                 strategy(CustomResourceDefinitionVersion.stored(definition.tree()));
         return new StoredResource(strategy, stores.of(strategy), parts);
+    }
+
+    /// The definition by which a create was admitted. While it waited for admission or for the
+    /// store, the definition may have been deleted, and even replaced by another one of the same
+    /// name.
+    ///
+    /// @param resource whose objects are created
+    /// @param uid of the definition
+    /// @param resourceVersion of the definition; [#NONE] if it admits no create
+    record AdmittingDefinition(GroupResource resource, String uid, long resourceVersion)
+            implements CreatePrecondition, AdmissionPlugin {
+        /// No definition has this version.
+        private static final long NONE = -1;
+
+        static AdmittingDefinition of(ApiObject definition, GroupResource resource) {
+            return new AdmittingDefinition(
+                    resource,
+                    definition.meta().uid(),
+                    definition.meta().isTerminating() ? NONE : definition.resourceVersion());
+        }
+
+        @Override
+        public void check(NamespacedName name, Optional<ObjectNode> definition) {
+            ObjectMeta newest =
+                    definition
+                            .map(ObjectMeta::of)
+                            .filter(meta -> meta.uid().equals(uid))
+                            .orElseThrow(() ->
+                                    ApiErrors.of(
+                                            StatusReason.NOT_FOUND,
+                                            "the server could not find the requested resource"));
+            if (newest.isTerminating()) {
+                throw refusal(name.name());
+            }
+        }
+
+        /// Refuses creates. It is installed while the definition is terminating.
+        @Override
+        public void mutate(AdmissionRequest request) {
+            if (request.operation() == AdmissionRequest.Operation.CREATE) {
+                throw refusal(request.name());
+            }
+        }
+
+        private ApiException refusal(String name) {
+            return ApiErrors.forbidden(
+                    resource,
+                    name,
+                    "create not allowed while custom resource definition is terminating");
+        }
+    }
+
+    /// A snapshot of the stored definitions, with the desired status of each.
+    private record DefinitionStatuses(List<ApiObject> stored, List<ApiObject> decided) {
+        private static final RequestContext CONTEXT =
+                RequestContext.GATEWAY.by("crd-status-controller");
+
+        static DefinitionStatuses read(Resource definitions, Instant now) {
+            List<ApiObject> stored = definitions.listReadable("", ListOptions.ALL).items();
+            return new DefinitionStatuses(stored, DefinitionNames.decide(stored, now));
+        }
+
+        /// Writes each status that differs. A definition that has changed meanwhile is left out,
+        /// because its change leads to a new decision.
+        ///
+        /// @throws ApiException the last failure, after all were tried
+        void write(Resource definitions) {
+            ApiException last = null;
+            for (int i = 0; i < stored.size(); i++) {
+                ApiObject definition = decided.get(i);
+                if (definition.tree().path("status").equals(stored.get(i).tree().path("status"))) {
+                    continue;
+                }
+                try {
+                    definitions.update(
+                            CONTEXT,
+                            definition.name(),
+                            "status",
+                            definition.copy(),
+                            WriteOptions.DEFAULT);
+                } catch (ApiException failure) {
+                    if (!failure.is(StatusReason.CONFLICT) && !failure.is(StatusReason.NOT_FOUND)) {
+                        last = failure;
+                    }
+                }
+            }
+            if (last != null) {
+                throw last;
+            }
+        }
     }
 }

@@ -27,8 +27,9 @@ import java.util.function.Function;
 /// definition.
 ///
 /// It may begin as soon as a definition is terminating: each create compares the version of the
-/// definition in its own transaction (see [AdmittingDefinition]), so none can succeed any more on
-/// any gateway. When a list is empty after that, the kind stays empty, and no object is left behind
+/// definition in its own transaction (see
+/// [CustomResourceDefinitionController.AdmittingDefinition]), so none can succeed any more on any
+/// gateway. When a list is empty after that, the kind stays empty, and no object is left behind
 /// when the definition goes. All gateways of a store do this work at the same time, and any of them
 /// can complete it.
 ///

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An entry of `spec.versions` of a CustomResourceDefinition.
 ///
@@ -39,18 +40,12 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
     /// The served versions by Kubernetes' version priority: stable before beta before alpha, and
     /// higher numbers first.
     static List<CustomResourceDefinitionVersion> served(JsonNode definition) {
-        List<CustomResourceDefinitionVersion> served = new ArrayList<>();
-        for (JsonNode version : definition.at("/spec/versions")) {
-            if (version.path("served").asBoolean(false)) {
-                served.add(new CustomResourceDefinitionVersion(definition.path("spec"), version));
-            }
-        }
-
-        served.sort(
-                Comparator.comparing((CustomResourceDefinitionVersion each) ->
-                                rank(each.groupVersion().version()))
-                        .reversed());
-        return served;
+        Comparator<CustomResourceDefinitionVersion> priority =
+                Comparator.comparing(each -> rank(each.groupVersion().version()));
+        return in(definition.path("spec"))
+                .filter(each -> each.is("served"))
+                .sorted(priority.reversed())
+                .toList();
     }
 
     /// A sort key for the version priority; other names come last.
@@ -66,21 +61,25 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
 
     /// The storage version; each valid definition has one.
     static CustomResourceDefinitionVersion stored(JsonNode definition) {
-        for (JsonNode version : definition.at("/spec/versions")) {
-            if (version.path("storage").asBoolean(false)) {
-                return new CustomResourceDefinitionVersion(definition.path("spec"), version);
-            }
-        }
-
-        throw new IllegalArgumentException("no version is stored");
+        return in(definition.path("spec"))
+                .filter(each -> each.is("storage"))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no version is stored"));
     }
 
     /// All versions of the definition, served or not.
     List<CustomResourceDefinitionVersion> all() {
-        List<CustomResourceDefinitionVersion> all = new ArrayList<>();
-        spec.path("versions")
-                .forEach(each -> all.add(new CustomResourceDefinitionVersion(spec, each)));
-        return all;
+        return in(spec).toList();
+    }
+
+    private static Stream<CustomResourceDefinitionVersion> in(JsonNode spec) {
+        return spec.path("versions")
+                .valueStream()
+                .map(each -> new CustomResourceDefinitionVersion(spec, each));
+    }
+
+    private boolean is(String flag) {
+        return version.path(flag).asBoolean(false);
     }
 
     GroupVersion groupVersion() {
@@ -102,9 +101,7 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
     /// The `apiVersion`s of the definition that are served or stored, and have the subresource.
     Set<String> versionsWithStatus() {
         return all().stream()
-                .filter(each ->
-                        each.version.path("served").asBoolean(false)
-                                || each.version.path("storage").asBoolean(false))
+                .filter(each -> each.is("served") || each.is("storage"))
                 .filter(CustomResourceDefinitionVersion::hasStatus)
                 .map(each -> each.kind().apiVersion())
                 .collect(Collectors.toUnmodifiableSet());
@@ -146,7 +143,7 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
         if (hasStatus()) {
             builder.subresource("status", STATUS_VERBS);
         }
-        if (version.path("deprecated").asBoolean(false)) {
+        if (is("deprecated")) {
             String byDefault =
                     groupVersion() + " " + names.path("kind").asText("") + " is deprecated";
             builder.deprecated(version.path("deprecationWarning").asText(byDefault));

@@ -67,7 +67,7 @@ final class DefinitionGeneration {
                                         new CustomResourceCodec(schemas, route), fields)));
     }
 
-    /// Whoever has read objects before this revision has them by another schema.
+    /// Objects that were read before this revision were served with another schema.
     long firstRevision() {
         return firstRevision;
     }

@@ -104,8 +104,7 @@ final class JsonPath {
 
     private void add(Matcher token) {
         if (token.group("filter") != null) {
-            String filter = token.group("filter");
-            steps.add(filter(filter));
+            steps.add(filter(token.group("filter")));
         } else if (token.group("index") != null) {
             String index = token.group("index");
             List<Step> union =
@@ -119,11 +118,9 @@ final class JsonPath {
                 steps.add(field(name));
             }
         } else if (token.group("field") != null) {
-            String name = token.group("field");
-            steps.add(field(name));
+            steps.add(field(token.group("field")));
         } else if (token.group("literal") != null) {
-            String text = token.group("literal");
-            JsonNode literal = literal(text);
+            JsonNode literal = literal(token.group("literal"));
             steps.add((_, _) -> List.of(literal));
         }
     }

@@ -3,7 +3,10 @@ package io.leme.gateway.kind.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.re2j.Pattern;
+import com.google.re2j.PatternSyntaxException;
 import io.leme.machinery.codec.JsonEquality;
+import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.format.StringFormat;
 import io.leme.machinery.meta.status.ErrorLimits;
 import io.leme.machinery.meta.status.FieldError;
@@ -11,8 +14,13 @@ import io.leme.machinery.meta.status.FieldErrors;
 import io.leme.machinery.meta.status.GoText;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Validates values against an OpenAPI schema, with the error messages of Kubernetes. Patterns use
@@ -20,16 +28,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Values that an update leaves unchanged are not validated, so that objects can still be updated
 /// after their schema became stricter (ratcheting validation).
-final class SchemaValidation {
+record SchemaValidation(List<FieldError> errors, SchemaLookups lookups) {
     private static final String MAP_KEYS = "x-kubernetes-list-map-keys";
-
-    private final List<FieldError> errors;
-    private final SchemaLookups lookups;
-
-    private SchemaValidation(List<FieldError> errors, SchemaLookups lookups) {
-        this.errors = errors;
-        this.lookups = lookups;
-    }
 
     /// @param old the previous object; null on create
     static List<FieldError> check(JsonNode object, @Nullable JsonNode old, JsonNode schema) {
@@ -64,7 +64,7 @@ final class SchemaValidation {
     private void content(String path, JsonNode value, @Nullable JsonNode old, JsonNode schema) {
         if (value.isObject()) {
             if (schema.path("x-kubernetes-embedded-resource").asBoolean(false)) {
-                EmbeddedResourceValidation.check(path, value, errors);
+                embedded(path, value);
             }
             object(path, value, old, schema);
         } else if (value.isArray()) {
@@ -74,6 +74,46 @@ final class SchemaValidation {
         } else if (value.isNumber()) {
             NumberValidation.check(path, value, schema, errors);
         }
+    }
+
+    /// Validates the type and metadata of an `x-kubernetes-embedded-resource`.
+    private void embedded(String path, JsonNode object) {
+        for (String field : List.of("apiVersion", "kind")) {
+            if (!object.has(field)) {
+                errors.add(FieldError.required(path + "." + field, ""));
+            } else if (!object.path(field).isTextual()) {
+                errors.add(
+                        FieldError.invalid(
+                                path + "." + field, object.path(field), "must be a string"));
+            } else if (object.path(field).asText().isEmpty()) {
+                errors.add(FieldError.invalid(path + "." + field, "", "must not be empty"));
+            }
+        }
+        String kind = object.path("kind").asText("");
+        if (!kind.isEmpty()) {
+            for (String problem : NameRules.dns1035Label(kind.toLowerCase(Locale.ROOT))) {
+                String why = "may have mixed case, but should otherwise match: " + problem;
+                errors.add(FieldError.invalid(path + ".kind", kind, why));
+            }
+        }
+        JsonNode metadata = object.path("metadata");
+        String place = path + ".metadata";
+        if (!metadata.isMissingNode() && !metadata.isObject()) {
+            errors.add(FieldError.invalid(place, metadata, "must be an object"));
+            return;
+        }
+        String name = metadata.path("name").asText("");
+        if (!name.isEmpty()) {
+            report(place + ".name", name, NameRules::pathSegment);
+        }
+        for (Map.Entry<String, JsonNode> label : metadata.path("labels").properties()) {
+            report(place + ".labels", label.getKey(), NameRules::qualifiedName);
+            report(place + ".labels", label.getValue().asText(""), NameRules::labelValue);
+        }
+    }
+
+    private void report(String path, String value, Function<String, List<String>> rule) {
+        rule.apply(value).forEach(problem -> errors.add(FieldError.invalid(path, value, problem)));
     }
 
     private static boolean hasType(JsonNode value, JsonNode schema) {
@@ -114,25 +154,22 @@ final class SchemaValidation {
                 value(below(path, field.getKey()), field.getValue(), before, inner);
             }
         }
-        JsonNode least = schema.path("minProperties");
+        size(path, value, schema.path("minProperties"), schema.path("maxProperties"));
+    }
+
+    private void size(String path, JsonNode value, JsonNode least, JsonNode most) {
         if (least.isNumber() && value.size() < least.asInt()) {
-            invalid(path, value.size(), "should have at least " + least.asInt() + " properties");
+            String unit = value.isArray() ? " items" : " properties";
+            invalid(path, value.size(), "should have at least " + least.asInt() + unit);
         }
-        JsonNode most = schema.path("maxProperties");
         if (most.isNumber() && value.size() > most.asInt()) {
-            errors.add(tooMany(path, value.size(), most.asInt()));
+            String detail = ": " + value.size() + ": must have at most " + most.asInt() + " items";
+            errors.add(new FieldError(FieldError.Type.TOO_MANY, path, detail));
         }
     }
 
     private void array(String path, JsonNode value, @Nullable JsonNode old, JsonNode schema) {
-        JsonNode least = schema.path("minItems");
-        if (least.isNumber() && value.size() < least.asInt()) {
-            invalid(path, value.size(), "should have at least " + least.asInt() + " items");
-        }
-        JsonNode most = schema.path("maxItems");
-        if (most.isNumber() && value.size() > most.asInt()) {
-            errors.add(tooMany(path, value.size(), most.asInt()));
-        }
+        size(path, value, schema.path("minItems"), schema.path("maxItems"));
         Map<String, JsonNode> before = byKey(old, schema);
         for (int i = 0; i < value.size(); i++) {
             JsonNode element = value.get(i);
@@ -279,13 +316,6 @@ final class SchemaValidation {
         errors.add(FieldError.typeInvalid(path, value, path + problem));
     }
 
-    private static FieldError tooMany(String path, int count, int most) {
-        return new FieldError(
-                FieldError.Type.TOO_MANY,
-                path,
-                ": " + count + ": must have at most " + most + " items");
-    }
-
     private static Object shown(JsonNode value) {
         return value.isTextual() ? value.asText() : value;
     }
@@ -303,5 +333,41 @@ final class SchemaValidation {
 
     private static String below(String path, String name) {
         return ErrorLimits.path(path.isEmpty() ? name : path + "." + name);
+    }
+
+    /// Caches the patterns and enums of one validation, so that they are not prepared again for
+    /// each element of a list.
+    private static final class SchemaLookups {
+        private static final int MAX_PATTERNS = 64;
+
+        /// Smaller enums are searched faster than they are indexed.
+        private static final int MAX_SEARCHED_VALUES = 16;
+
+        private final Map<String, Pattern> patterns = new HashMap<>();
+        private final IdentityHashMap<JsonNode, Set<String>> enums = new IdentityHashMap<>(2);
+
+        /// Invalid patterns match everything: they were refused when the definition was written.
+        boolean matches(String pattern, String text) {
+            if (patterns.size() > MAX_PATTERNS) {
+                patterns.clear();
+            }
+            try {
+                return patterns.computeIfAbsent(pattern, Pattern::compile).matcher(text).find();
+            } catch (PatternSyntaxException otherDialect) {
+                return true;
+            }
+        }
+
+        boolean contains(JsonNode values, JsonNode value) {
+            if (values.size() <= MAX_SEARCHED_VALUES) {
+                return values.valueStream().anyMatch(value::equals);
+            }
+            return enums.computeIfAbsent(values, SchemaLookups::keys)
+                    .contains(JsonEquality.key(value));
+        }
+
+        private static Set<String> keys(JsonNode values) {
+            return values.valueStream().map(JsonEquality::key).collect(Collectors.toSet());
+        }
     }
 }

@@ -1,7 +1,6 @@
 package io.leme.gateway.kind.stored;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.workload.AutoscalingV1Conversion;
 import io.leme.gateway.registry.ResourceStrategy;
@@ -49,9 +48,13 @@ public final class StorageVersions {
         var found = new StorageVersions(strategy.definition().kind());
         found.addRenamed();
         found.addConverted(schemas);
+        boolean isClaim =
+                found.kind.group().isEmpty() && found.kind.kind().equals("PersistentVolumeClaim");
         return new StoredForms(
                 object -> {
-                    ReadDefaults.apply(found.kind, object);
+                    if (isClaim && object.path("spec") instanceof ObjectNode spec) {
+                        mirrorDataSource(spec);
+                    }
                     strategy.defaults(object);
                 },
                 found.versions,
@@ -165,11 +168,10 @@ public final class StorageVersions {
         String apiVersion = writtenAs(kind).apiVersion();
         return apiVersion.equals(kind.apiVersion())
                 ? Optional.empty()
-                : Optional.of(object -> shallowCopy(object).put("apiVersion", apiVersion));
-    }
-
-    private static ObjectNode shallowCopy(ObjectNode object) {
-        return JsonNodeFactory.instance.objectNode().setAll(object);
+                : Optional.of(object ->
+                        object.objectNode()
+                                .<ObjectNode>setAll(object)
+                                .put("apiVersion", apiVersion));
     }
 
     /// @param message the version whose protobuf message is read
@@ -184,29 +186,16 @@ public final class StorageVersions {
         return new GroupVersion(kind.group(), name);
     }
 
-    /// What kube-apiserver adds when it reads an object that an old release has stored, and what a
-    /// write gets from its preparation instead of from defaults.
-    static final class ReadDefaults {
-        private ReadDefaults() {}
-
-        static void apply(GroupVersionKind kind, ObjectNode object) {
-            if (kind.group().isEmpty()
-                    && kind.kind().equals("PersistentVolumeClaim")
-                    && object.path("spec") instanceof ObjectNode spec) {
-                claim(spec);
-            }
-        }
-
-        /// The two fields of the source mirror each other.
-        private static void claim(ObjectNode spec) {
-            JsonNode reference = spec.path("dataSourceRef");
-            if (spec.has("dataSource") && reference.isMissingNode()) {
-                spec.set("dataSourceRef", spec.get("dataSource").deepCopy());
-            } else if (!spec.has("dataSource")
-                    && reference instanceof ObjectNode local
-                    && local.path("namespace").asText("").isEmpty()) {
-                spec.set("dataSource", local.deepCopy().without("namespace"));
-            }
+    /// kube-apiserver does this when it reads a claim that an old release has stored. A write gets
+    /// both fields from its preparation instead of from defaults.
+    private static void mirrorDataSource(ObjectNode spec) {
+        JsonNode reference = spec.path("dataSourceRef");
+        if (spec.has("dataSource") && reference.isMissingNode()) {
+            spec.set("dataSourceRef", spec.get("dataSource").deepCopy());
+        } else if (!spec.has("dataSource")
+                && reference instanceof ObjectNode local
+                && local.path("namespace").asText("").isEmpty()) {
+            spec.set("dataSource", local.deepCopy().without("namespace"));
         }
     }
 }

@@ -30,18 +30,18 @@ public final class ComponentStatuses {
                                 TableColumn.NAME,
                                 TableColumn.text(
                                         "Status",
-                                        "Whether it is well.",
+                                        "Health of the component.",
                                         each ->
                                                 condition(each, "status").equals("True")
                                                         ? "Healthy"
                                                         : "Unhealthy"),
                                 TableColumn.text(
                                         "Message",
-                                        "What it says.",
+                                        "Result of the check.",
                                         each -> condition(each, "message")),
                                 TableColumn.text(
                                         "Error",
-                                        "What is wrong.",
+                                        "Error of the check.",
                                         each -> condition(each, "error")))
                         .build(),
                 () -> List.of(store(storeFault.get())),

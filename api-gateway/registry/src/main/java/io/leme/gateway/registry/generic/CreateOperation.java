@@ -23,7 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /// Creates objects.
-final class CreateOperation {
+record CreateOperation(ResourceContext resource) {
     private static final int MAX_GENERATED_PREFIX = 58;
     private static final int MAX_GENERATED_NAMES = 8;
     private static final int MAX_ADMISSIONS = 4;
@@ -37,12 +37,6 @@ final class CreateOperation {
                     "deletionGracePeriodSeconds",
                     "selfLink");
 
-    private final ResourceContext resource;
-
-    CreateOperation(ResourceContext resource) {
-        this.resource = resource;
-    }
-
     ApiObject create(
             RequestContext context, String namespace, ObjectNode served, WriteOptions options) {
         ObjectMeta asked = ObjectMeta.of(served);
@@ -50,7 +44,7 @@ final class CreateOperation {
         asked.writable().remove("resourceVersion");
         placeInNamespace(asked, namespace);
         asked.writable().remove(SYSTEM_FIELDS);
-        OwnerReferences.deduplicate(served, context);
+        ObjectMetaValidation.deduplicateOwners(served, context);
         ObjectNode object = resource.conversion().toStored(served);
         resource.strategy().defaults(object);
         // What admission changes belongs to no field manager, as in kube-apiserver.
@@ -75,7 +69,7 @@ final class CreateOperation {
         JsonNode managers = object.path("metadata").path(MANAGED_FIELDS);
         if (resource.dependencies().admission().mutate(request)) {
             keepValidManagers(object, managers, context);
-            OwnerReferences.deduplicate(object, context);
+            ObjectMetaValidation.deduplicateOwners(object, context);
         }
         placeInNamespace(ObjectMeta.of(object), request.namespace());
     }
@@ -106,7 +100,7 @@ final class CreateOperation {
             RequestContext context, ObjectNode object, WriteOptions options, boolean applied) {
         ObjectMeta meta = ObjectMeta.of(object);
 
-        OwnerReferences.deduplicate(object, context);
+        ObjectMetaValidation.deduplicateOwners(object, context);
         meta.writable().remove(SYSTEM_FIELDS);
 
         resource.strategy().defaults(object);

@@ -28,18 +28,12 @@ import java.util.Optional;
 /// period.
 ///
 /// The propagation policy becomes a finalizer, which the garbage collector handles and removes.
-final class DeleteOperation {
+record DeleteOperation(ResourceContext resource) {
     private static final String ORPHAN = "orphan";
     private static final String FOREGROUND = "foregroundDeletion";
 
     /// Nanoseconds in a second. Grace periods of more than 292 years overflow, as they do in Go.
     private static final long NANOS = 1_000_000_000L;
-
-    private final ResourceContext resource;
-
-    DeleteOperation(ResourceContext resource) {
-        this.resource = resource;
-    }
 
     DeleteResult delete(RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         String warning = resource.strategy().deletionWarning();

@@ -55,9 +55,7 @@ final class FieldManagerTimes {
     private static List<ObjectNode> entriesWithoutTimes(ObjectNode object) {
         List<ObjectNode> entries = new ArrayList<>();
         for (JsonNode each : object.path(METADATA).path(ENTRIES)) {
-            ObjectNode entry = copy(each);
-            entry.remove("time");
-            entries.add(entry);
+            entries.add(copy(each).without("time"));
         }
         entries.sort(BY_MANAGER);
         return entries;

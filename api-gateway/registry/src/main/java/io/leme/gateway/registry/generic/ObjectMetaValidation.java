@@ -1,7 +1,11 @@
 package io.leme.gateway.registry.generic;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceStrategy;
+import io.leme.machinery.codec.JsonEquality;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.status.FieldError;
@@ -9,6 +13,8 @@ import io.leme.machinery.meta.status.FieldErrors;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +24,22 @@ import org.jspecify.annotations.Nullable;
 
 /// Validates the metadata of objects of every kind.
 final class ObjectMetaValidation {
+    private static final Set<String> STANDARD_FINALIZERS =
+            Set.of("kubernetes", "orphan", "foregroundDeletion");
+    private static final Set<String> STRICT_GROUPS =
+            Set.of(
+                    "",
+                    "apps",
+                    "autoscaling",
+                    "batch",
+                    "certificates.k8s.io",
+                    "discovery.k8s.io",
+                    "flowcontrol.apiserver.k8s.io",
+                    "networking.k8s.io",
+                    "rbac.authorization.k8s.io",
+                    "resource.k8s.io",
+                    "scheduling.k8s.io",
+                    "storage.k8s.io");
     private static final int MAX_ANNOTATION_BYTES = 256 * 1024;
 
     private ObjectMetaValidation() {}
@@ -197,5 +219,60 @@ final class ObjectMetaValidation {
 
     private static int length(String text) {
         return text.getBytes(StandardCharsets.UTF_8).length;
+    }
+
+    /// The finalizers of most built-in kinds need a domain, unless Kubernetes defines them.
+    ///
+    /// @param current null for a new object; its finalizers may stay
+    static void checkFinalizerDomains(
+            String group, ObjectMeta meta, @Nullable ObjectNode current, List<FieldError> errors) {
+        List<String> finalizers = meta.finalizers();
+        Set<String> stored =
+                current == null || finalizers.isEmpty()
+                        ? Set.of()
+                        : new HashSet<>(ObjectMeta.of(current).finalizers());
+        for (int i = 0; i < finalizers.size(); i++) {
+            String name = finalizers.get(i);
+            boolean allowed =
+                    name.contains("/")
+                            || STANDARD_FINALIZERS.contains(name)
+                            || !STRICT_GROUPS.contains(group)
+                            || stored.contains(name);
+            if (!allowed) {
+                errors.add(
+                        FieldError.invalid(
+                                "metadata.finalizers[" + i + "]",
+                                name,
+                                "name is neither a standard finalizer name nor is it fully"
+                                        + " qualified"));
+            }
+        }
+    }
+
+    /// Removes duplicate owner references, and returns a warning to the client.
+    static void deduplicateOwners(ObjectNode object, RequestContext context) {
+        if (!(ObjectMeta.of(object).metadata().path("ownerReferences") instanceof ArrayNode all)
+                || all.size() < 2) {
+            return;
+        }
+        Map<String, JsonNode> distinct = new LinkedHashMap<>();
+        Set<String> duplicates = new LinkedHashSet<>();
+        for (JsonNode each : all) {
+            if (distinct.putIfAbsent(JsonEquality.key(each), each) != null) {
+                duplicates.add(each.path("uid").asText(""));
+            }
+        }
+        if (duplicates.isEmpty()) {
+            return;
+        }
+        all.removeAll();
+        all.addAll(distinct.values());
+        context.warnings()
+                .accept(
+                        ".metadata.ownerReferences contains duplicate entries; API server dedups"
+                                + " owner references in 1.20+, and may reject such requests as"
+                                + " early as 1.24; please fix your requests; duplicate UID(s)"
+                                + " observed: "
+                                + String.join(", ", duplicates));
     }
 }

@@ -19,19 +19,13 @@ import java.util.Optional;
 
 /// Get, list and watch. Translates request options into store queries, by the rules of Kubernetes
 /// for resourceVersion and resourceVersionMatch.
-final class ReadOperations {
+record ReadOperations(ResourceContext resource) {
     /// The default timeout of a watch is spread over [MIN_WATCH_SECONDS, 2 * MIN_WATCH_SECONDS), as
     /// in kube-apiserver.
     private static final int MIN_WATCH_SECONDS = 1800;
 
     /// Keeps the deadline of a watch within what `System.nanoTime` can express.
     private static final long MAX_WATCH_SECONDS = Duration.ofNanos(Long.MAX_VALUE / 2).toSeconds();
-
-    private final ResourceContext resource;
-
-    ReadOperations(ResourceContext resource) {
-        this.resource = resource;
-    }
 
     ApiObject get(NamespacedName name, String resourceVersion) {
         return resource.store()
@@ -67,14 +61,12 @@ final class ReadOperations {
     }
 
     private WatchQuery query(String namespace, ListOptions options, OnUnreadable onUnreadable) {
-        long seconds =
-                options.timeoutSeconds()
-                        .filter(asked -> asked != 0)
-                        .orElseGet(() ->
-                                (long) MIN_WATCH_SECONDS
-                                        + resource.dependencies()
-                                                .random()
-                                                .nextInt(MIN_WATCH_SECONDS));
+        long seconds = options.timeoutSeconds().orElse(0L);
+        if (seconds == 0) {
+            seconds =
+                    (long) MIN_WATCH_SECONDS
+                            + resource.dependencies().random().nextInt(MIN_WATCH_SECONDS);
+        }
         return new WatchQuery(
                 selection(namespace, options).with(onUnreadable),
                 start(options),
@@ -149,21 +141,13 @@ final class ReadOperations {
 
     private static WatchQuery.Start start(ListOptions options) {
         long version = options.version().orElse(0L);
-        if (options.sendInitialEvents().isPresent()) {
-            boolean state = options.sendInitialEvents().get();
-            if (state) {
-                return new WatchQuery.Start.WithState(
-                        notOlderThan(options.resourceVersion()), options.allowWatchBookmarks());
-            }
-            return version == 0 ? new WatchQuery.Start.Now() : new WatchQuery.Start.After(version);
-        }
-
         // Since Kubernetes 1.34 a watch without sendInitialEvents that begins with the present
         // state gets the bookmark at the end of that state too.
-        return version == 0
-                ? new WatchQuery.Start.WithState(
-                        notOlderThan(options.resourceVersion()), options.allowWatchBookmarks())
-                : new WatchQuery.Start.After(version);
+        if (options.sendInitialEvents().orElse(version == 0)) {
+            return new WatchQuery.Start.WithState(
+                    notOlderThan(options.resourceVersion()), options.allowWatchBookmarks());
+        }
+        return version == 0 ? new WatchQuery.Start.Now() : new WatchQuery.Start.After(version);
     }
 
     private static ReadVersion notOlderThan(String resourceVersion) {

@@ -45,6 +45,17 @@ record ResourceContext(
     /// server by this name.
     private static final String DEFAULT_FIELD_MANAGER = "kube-apiserver";
 
+    /// For objects that are served in the version of their strategy.
+    static ResourceContext of(
+            ResourceStrategy strategy,
+            ObjectStore store,
+            ManagedFieldsTracker ownership,
+            ResourceDependencies dependencies) {
+        ResourceDefinition own = strategy.definition();
+        return new ResourceContext(
+                own, strategy, VersionConversion.NONE, store, ownership, dependencies);
+    }
+
     /// The same objects for writes through a subresource of another kind, such as `scale`, whose
     /// `managedFields` follow the schema of that kind.
     ResourceContext withKind(GroupVersionKind kind) {
@@ -96,7 +107,8 @@ record ResourceContext(
         }
         errors.addAll(ofMetadata);
         ObjectMetaValidation.checkNewOwners(meta, current, errors);
-        FinalizerNames.check(definition.kind().group(), meta, current, errors);
+        ObjectMetaValidation.checkFinalizerDomains(
+                definition.kind().group(), meta, current, errors);
         if (current == null) {
             errors.addAll(strategy.validate(object));
         } else {

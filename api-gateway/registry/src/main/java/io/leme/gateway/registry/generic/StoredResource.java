@@ -11,6 +11,9 @@ import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.registry.SubresourceAction;
 import io.leme.gateway.registry.SubresourceView;
 import io.leme.gateway.registry.VersionConversion;
+import io.leme.gateway.registry.generic.UpdateOperation.DesiredState;
+import io.leme.gateway.registry.generic.UpdateOperation.Mode;
+import io.leme.gateway.registry.generic.UpdateOperation.UpdateRequest;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.OnUnreadable;
@@ -60,15 +63,7 @@ public final class StoredResource implements Resource {
             ObjectStore store,
             ManagedFieldsTracker ownership,
             ResourceDependencies dependencies) {
-        this(
-                new ResourceContext(
-                        strategy.definition(),
-                        strategy,
-                        VersionConversion.NONE,
-                        store,
-                        ownership,
-                        dependencies),
-                Map.of());
+        this(ResourceContext.of(strategy, store, ownership, dependencies), Map.of());
     }
 
     /// The stored version of a kind whose subresources have actions.
@@ -79,16 +74,9 @@ public final class StoredResource implements Resource {
             ObjectStore store,
             ResourceDependencies dependencies,
             Map<String, SubresourceAction> actions) {
-        this(
-                new ResourceContext(
-                        strategy.definition(),
-                        strategy,
-                        VersionConversion.NONE,
-                        store,
-                        new ManagedFieldsTracker(
-                                dependencies.schemas(), strategy.definition().kind()),
-                        dependencies),
-                actions);
+        var ownership =
+                new ManagedFieldsTracker(dependencies.schemas(), strategy.definition().kind());
+        this(ResourceContext.of(strategy, store, ownership, dependencies), actions);
     }
 
     private StoredResource(ResourceContext resource, Map<String, SubresourceAction> actions) {
@@ -227,13 +215,8 @@ public final class StoredResource implements Resource {
         }
         updates.requireMatchingUrl(name, ObjectMeta.of(object));
         return write(
-                new UpdateOperation.UpdateRequest(
-                        context,
-                        name,
-                        subresource,
-                        current -> object.deepCopy(),
-                        UpdateOperation.Mode.REPLACE,
-                        options));
+                new UpdateRequest(
+                        context, name, subresource, _ -> object.deepCopy(), Mode.REPLACE, options));
     }
 
     @Override
@@ -250,20 +233,12 @@ public final class StoredResource implements Resource {
                     to -> to.patch(context.audited(), name, subresource, patch, options));
         }
         var patching = new RequestPatch(resource, decoder, patch, kindOf(subresource), options);
-        UpdateOperation.DesiredState patched =
+        DesiredState desired =
                 current ->
                         patching.applyTo(
                                 current.orElseThrow(() -> resource.notFound(name)), context);
-
-        boolean acts = actions.containsKey(subresource);
-        return write(
-                new UpdateOperation.UpdateRequest(
-                        context,
-                        name,
-                        subresource,
-                        patched,
-                        acts ? UpdateOperation.Mode.SUBRESOURCE : UpdateOperation.Mode.PATCH,
-                        options));
+        Mode mode = actions.containsKey(subresource) ? Mode.SUBRESOURCE : Mode.PATCH;
+        return write(new UpdateRequest(context, name, subresource, desired, mode, options));
     }
 
     @Override
@@ -281,11 +256,8 @@ public final class StoredResource implements Resource {
         }
         boolean viewed = resource.strategy().view(subresource).isPresent();
         ResourceContext written = viewed ? resource.withKind(kindOf(subresource)) : resource;
-        UpdateOperation.DesiredState applied =
-                new ServerSideApply(written, decoder, subresource, configuration, options);
-        return write(
-                new UpdateOperation.UpdateRequest(
-                        context, name, subresource, applied, UpdateOperation.Mode.APPLY, options));
+        var applied = new ServerSideApply(written, decoder, subresource, configuration, options);
+        return write(new UpdateRequest(context, name, subresource, applied, Mode.APPLY, options));
     }
 
     @Override
@@ -294,7 +266,7 @@ public final class StoredResource implements Resource {
     }
 
     /// Updates the object, through the view of the subresource if it has one.
-    private Written write(UpdateOperation.UpdateRequest request) {
+    private Written write(UpdateRequest request) {
         Optional<SubresourceView> view = resource.strategy().view(request.subresource());
         if (view.isEmpty()) {
             return updates.update(request);

@@ -2,6 +2,8 @@ package io.leme.gateway.registry.generic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.SubresourceView;
+import io.leme.gateway.registry.generic.UpdateOperation.Mode;
+import io.leme.gateway.registry.generic.UpdateOperation.UpdateRequest;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.ObjectMeta;
 import java.util.List;
@@ -21,8 +23,8 @@ record SubresourceViewUpdate(
         UpdateOperation updates) {
     /// @param request an update of the view
     /// @return the corresponding update of the object
-    UpdateOperation.UpdateRequest of(UpdateOperation.UpdateRequest request) {
-        return new UpdateOperation.UpdateRequest(
+    UpdateRequest of(UpdateRequest request) {
+        return new UpdateRequest(
                 request.context(),
                 request.name(),
                 request.subresource(),
@@ -30,17 +32,17 @@ record SubresourceViewUpdate(
                         object(
                                 request,
                                 current.orElseThrow(() -> resource.notFound(request.name()))),
-                UpdateOperation.Mode.SUBRESOURCE,
+                Mode.SUBRESOURCE,
                 request.options());
     }
 
-    private ObjectNode object(UpdateOperation.UpdateRequest request, ApiObject present) {
+    private ObjectNode object(UpdateRequest request, ApiObject present) {
         ObjectNode before = view.beforeWrite(present.tree());
         ObjectMeta.of(before).writable().set("managedFields", view.owners(present.tree()));
         ApiObject part = ApiObject.own(before, present.resourceVersion());
         ObjectNode desired = request.desired().from(Optional.of(part));
         updates.requireMatchingUrl(request.name(), ObjectMeta.of(desired));
-        if (request.mode() != UpdateOperation.Mode.APPLY) {
+        if (request.mode() != Mode.APPLY) {
             viewContext.track(part.tree(), desired, request.options(), request.subresource());
         }
 

@@ -164,7 +164,7 @@ final class UpdateOperation {
             requireSameDeletion(object, stored.tree());
         }
         restore(object, stored.tree());
-        OwnerReferences.deduplicate(object, request.context());
+        ObjectMetaValidation.deduplicateOwners(object, request.context());
         // Kubernetes gives no defaults to an apply that changes nothing. That shows in a custom
         // object that was stored in another version.
         if (request.mode() != Mode.APPLY
@@ -254,19 +254,13 @@ final class UpdateOperation {
     /// The uid is that of another object than the stored one. The text is that of kube-apiserver's
     /// storage layer.
     private ApiException uidMismatch(NamespacedName name, String uid, String present) {
-        String namespace = name.namespace().isEmpty() ? "" : name.namespace() + "/";
         return ApiErrors.conflict(
                 resource.groupResource(),
                 name.name(),
-                ("StorageError: invalid object, Code: 4, Key: %s%s%s, ResourceVersion: 0,"
+                ("StorageError: invalid object, Code: 4, Key: %s%s, ResourceVersion: 0,"
                                 + " AdditionalErrorMsg: Precondition failed: UID in precondition:"
                                 + " %s, UID in object meta: %s")
-                        .formatted(
-                                resource.strategy().keyPrefix(),
-                                namespace,
-                                name.name(),
-                                uid,
-                                present));
+                        .formatted(resource.strategy().keyPrefix(), name.path(), uid, present));
     }
 
     /// Restores the fields that only the server may change.

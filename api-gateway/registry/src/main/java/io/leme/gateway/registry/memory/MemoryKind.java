@@ -19,12 +19,12 @@ public interface MemoryKind<S> {
     /// Reads a `spec`, and reports its mistakes to the fields. It has no effect.
     S parse(StrictField spec);
 
-    /// Puts a valid object into force. If it replaces another, that is stopped afterwards.
+    /// Activates a valid object. If it replaces another, that is stopped afterwards.
     ///
     /// @throws io.leme.machinery.meta.status.ApiException to refuse the write
     Running start(String name, S spec);
 
-    /// An object that is in force.
+    /// An active object.
     interface Running {
         /// The present `status`, owned by the caller.
         ObjectNode status();

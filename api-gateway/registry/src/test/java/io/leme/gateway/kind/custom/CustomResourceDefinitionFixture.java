@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.RequestContext;
@@ -49,7 +50,8 @@ abstract class CustomResourceDefinitionFixture extends EngineFixture {
                             served.dependencies().withFirstPlugin(admission),
                             stores,
                             new NoServices(),
-                            current::set);
+                            current::set,
+                            Activity.STANDARD);
             gateways.add(this);
         }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -52,7 +53,12 @@ class CustomResourcesTest extends EngineFixture {
     void define() {
         controller =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, new NoServices(), current::set);
+                        catalog,
+                        served.dependencies(),
+                        stores,
+                        new NoServices(),
+                        current::set,
+                        Activity.STANDARD);
         createIn(definitions(), "", DEFINITION.formatted(5));
         eventually(() -> current.get().find(BOATS).isPresent());
         // A test that updates the definition would conflict with this write of its status.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
@@ -101,7 +102,8 @@ class CustomFieldManagersTest extends EngineFixture {
                         served.dependencies(),
                         stores,
                         new NoServices(),
-                        published -> custom = published)
+                        published -> custom = published,
+                        Activity.STANDARD)
                 .close();
     }
 

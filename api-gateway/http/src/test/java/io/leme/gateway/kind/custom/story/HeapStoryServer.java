@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.InProcessApi;
 import io.leme.gateway.http.Message;
@@ -73,7 +74,7 @@ final class HeapStoryServer implements StoryServer, ServiceResolver {
         new SystemObjectsBootstrap(catalog.get()).run();
         controller =
                 CustomResourceDefinitionController.start(
-                        catalog.get(), parts, caches, this, catalog::set);
+                        catalog.get(), parts, caches, this, catalog::set, Activity.STANDARD);
         api = new InProcessApi(folder, schemas, catalog::get);
     }
 

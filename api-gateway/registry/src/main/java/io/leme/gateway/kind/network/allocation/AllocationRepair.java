@@ -50,7 +50,7 @@ public final class AllocationRepair {
         this.services = services;
     }
 
-    /// Writes nothing if all is in order.
+    /// Writes nothing if the records are consistent.
     ///
     /// @throws io.leme.machinery.meta.status.ApiException if the store fails
     public void run() {

@@ -32,23 +32,18 @@ import org.slf4j.LoggerFactory;
 
 /// The allocations of one sort of values. Each allocated value has a key in the store.
 ///
-/// A stored service always has the keys of its values, whatever is delayed and whatever the clocks
-/// say: a service gets a value only in a transaction that finds the key unchanged, and a key is
-/// deleted or taken over only in one that finds its service unchanged and without the value.
+/// A stored service always has the keys of its values, regardless of delays and clock skew: a
+/// service gets a value only in a transaction that finds the key unchanged, and a key is deleted or
+/// taken over only in one that finds its service unchanged and without the value.
 ///
 /// Keys can be left behind: by a server that fails between the allocation and the write of the
 /// service, and by a write with an unknown outcome. When such a key is older than [#ORPHAN_AGE],
 /// the repair deletes it, or the next service that requests the value takes it over.
-final class AllocationStore {
+record AllocationStore(ObjectStore store, Form form, StoredServices services, InstantSource clock) {
     /// As in kube-apiserver, whose writes of services have no guards and rely on this time.
     private static final Duration ORPHAN_AGE = Duration.ofMinutes(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(AllocationStore.class);
-
-    private final ObjectStore store;
-    private final Form form;
-    private final StoredServices services;
-    private final InstantSource clock;
 
     /// The objects that represent allocated values.
     ///
@@ -58,13 +53,6 @@ final class AllocationStore {
             GroupVersionKind kind,
             String directory,
             Function<String, Map<String, String>> labels) {}
-
-    AllocationStore(ObjectStore store, Form form, StoredServices services, InstantSource clock) {
-        this.store = store;
-        this.form = form;
-        this.services = services;
-        this.clock = clock;
-    }
 
     /// @return the guard for the write of the service; empty if another service has the value
     Optional<WriteGuard> allocate(Claim claim) {

@@ -38,7 +38,7 @@ public final class ClusterIpAllocator {
                     "",
                     ClusterIpAllocator::labels);
 
-    /// Addresses that are tried blindly, before the allocated ones are listed.
+    /// Addresses that are tried at random, before the allocated ones are listed.
     private static final int RANDOM_TRIES = 4;
 
     private static final int MAX_TRIES = 256;

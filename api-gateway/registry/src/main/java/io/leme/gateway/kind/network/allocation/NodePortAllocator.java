@@ -89,7 +89,7 @@ public final class NodePortAllocator {
         return isNew ? allocations.confirm(claim) : Optional.empty();
     }
 
-    /// Call it once for each port: a bit does not say whose it is.
+    /// Call it once for each port: the bitmap does not record owners.
     ///
     /// @param heldUntil a revision up to which the stored service had the port; 0 if it never did
     public void release(int port, ObjectMeta service, long heldUntil) {
