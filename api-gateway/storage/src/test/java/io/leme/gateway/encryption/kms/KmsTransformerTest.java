@@ -229,7 +229,7 @@ class KmsTransformerTest {
     void nothingIsWrittenWithASeedThatKubeApiserverWouldRefuse() throws IOException {
         plugin.annotationName = "unqualified";
         KmsTransformer kms = open(PATIENT);
-        assertThat(kms.fault().orElseThrow()).contains("no fully qualified domain name");
+        assertThat(kms.fault().orElseThrow()).contains("not a fully qualified domain name");
 
         plugin.annotationName = "cipher.example.com";
         plugin.encryptionKeyId = Optional.of("key-9");
