@@ -41,6 +41,14 @@
     <allow pkg="io.leme.launcher.terminal"/>
   </subpackage>
 
+  <!-- The script compiles it without Maven. -->
+  <subpackage name="checkout" strategyOnMismatch="disallowed">
+    <allow pkg="java"/>
+    <allow pkg="io.leme.common.cli"/>
+    <allow pkg="io.leme.launcher.checkout"/>
+    <allow class="org.jspecify.annotations.NullMarked"/>
+  </subpackage>
+
   <subpackage name="cluster">
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway"/>

@@ -1,139 +1,93 @@
 # shellcheck shell=bash
-# Leme in its source tree, where a command first builds what it runs.
-# One of two layouts, beside installed.sh. A layout defines `prepare`, `class_path_of`, `cache_of`,
-# `native_folder`, `has_cache`, `version`, `layout_usage` and `before_command`.
+# Leme in its source tree. Detects what is stale without a JVM; io.leme.launcher.checkout builds and trains it.
+version=$(sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$home/pom.xml") tool=$home/target/launcher
 
-. "$parts/progress.sh"
-. "$parts/jdk.sh"
-. "$parts/build.sh"
-
-layout_usage() {
-  cat <<'TEXT'
-
-In this source tree:
-  test      run the tests that need nothing but a JDK; with --all, also those that start
-            clusters and other programs
-  check     run the static checks
-  build     build everything but the tests, and train the caches that make starts fast
-  install   put the Java client, the JUnit extension and the server into the local Maven
-            repository
-  dist      pack a release, with all that it needs to run on machines of this kind
-  image     make a container image of the release
-  jdk       print the folder of the JDK that Leme uses
-
-A command first builds what it runs. It takes a JDK 25, else a later one, from JAVA_HOME, PATH
-or the usual folders. If there is none it fetches one, unless LEME_FETCH_JDK=off.
-TEXT
+# These take a program: raft-store, api-gateway or bench.
+target_of() {
+  local module=${1/api-gateway/api-gateway/launcher}
+  printf '%s' "$home/${module/raft-store/raft-store/server}/target"
 }
+jar_of() { printf '%s' "$(target_of "$1")/leme-${1/api-gateway/gateway-launcher}-$version.jar"; }
+class_path_of() { printf '%s' "$(jar_of "$1"):$home/raft-store/server/target/bouncycastle.jar:$(<"$(target_of "$1")/classpath")"; }
+cache_of() { printf '%s' "$(target_of "$1")/leme$variant.aot"; }
+native_folder() { ! has_cache "$1" || printf '%s' "$(target_of "$1")/native"; }
 
-revision=$(sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$home/pom.xml")
-
-version() {
-  printf '%s' "$revision"
-}
-
-class_path_of() {
-  printf '%s' "$(jar_of "$1"):$home/raft-store/server/target/bouncycastle.jar:$(<"$(target_of "$1")/classpath")"
-}
-
-# Makes a program ready to start.
-prepare() {
-  find_jdk
-  ensure_built "$1"
-  if [[ -n ${serves:-} && ${LEME_AOT:-on} != off ]] && ! has_cache "$1"; then
-    say "starting without an AOT cache; '$0 build' trains one, for faster starts and first requests"
-  fi
-}
-
-# before_command COMMAND ARGUMENT...: answers what needs no build, and trains the caches of the servers
-# that a benchmark measures.
-before_command() {
-  case $1 in
-    up | store | gateway) [[ " $* " == *-version\ * ]] || serves=yes ;;
-    env | log | get | diff | undo | top | console | snapshot | import | bench) ;;
-    *) return 0 ;;
-  esac
-  answer_from_help "$@"
-  [[ $1 == bench ]] || return 0
-  case ${2:-} in
-    compare | cost | archive) ensure_trained raft-store ;;
-    gateway | cluster | overload | soak | history | verify) ensure_trained raft-store api-gateway ;;
-    workloads) with_nodes=yes ensure_trained api-gateway ;;
-  esac
-}
-
-# answer_from_help COMMAND ARGUMENT...: ends the launcher if the arguments ask for help or name no
-# subcommand. help.txt has the help of each command, after a line `== NAME`.
-answer_from_help() {
-  local name=$1 word
-  shift
-  case $name:${1:-} in
-    bench:ceiling) return 0 ;;
-    snapshot:[a-z]* | import:[a-z]* | bench:[a-z]*)
-      if ! grep -qxF "== $name $1" "$parts/help.txt"; then
-        say "there is no command '$name $1'; '$program $name --help' lists them"
-        exit 2
-      fi
-      while (($# > 0)) && grep -qxF "== $name $1" "$parts/help.txt"; do
-        name+=" $1"
-        shift
-      done
-      ;;
-  esac
-  for word in "$@"; do
-    case $word in
-      --) return 0 ;;
-      -h | -help | --help)
-        awk -v head="== $name" '/^== / { inside = ($0 == head); next } inside' "$parts/help.txt" \
-          | sed -E "s/^(Usage: |  )leme /\\1$program /"
-        exit
-        ;;
-    esac
-  done
-}
-
-# ---- What makes starts fast -------------------------------------------------------------------
-# Made by training.sh, and kept beside the jar of the program.
-
-# `leme up --nodes` has a cache of its own, because every start loads all classes of its cache.
-cache_of() {
-  printf '%s' "$(target_of "$1")/leme${with_nodes:+-nodes}.aot"
-}
-
-# Where the native libraries are that fit the last build; nothing if they are still in their jars.
-native_folder() {
-  ! has_cache "$1" || printf '%s' "$(target_of "$1")/native"
-}
-
-# Whether there is a cache that is newer than the class path, its jars and the JDK.
 has_cache() {
   local cache file files
-  cache=$(cache_of "$1")
-  [[ -s $cache ]] || return 1
-  IFS=: read -ra files <<<"$(class_path_of "$1")"
+  cache=$(cache_of "$1") && [[ -s $cache ]] && IFS=: read -ra files <<<"$(class_path_of "$1")" || return 1
   for file in "${files[@]}" "${cache%/*}/classpath" "$JAVA_HOME/release"; do
     [[ $cache -nt $file ]] || return 1
   done
 }
 
-# ensure_trained PROGRAM...: makes the caches that are missing. The benchmarks supply the load.
-ensure_trained() {
-  local module name
-  [[ ${LEME_AOT:-on} != off ]] || return 0
-  hide_server_settings
-  find_jdk
-  ensure_built bench
-  for module in "$@"; do
-    exclusively "$home/target/leme-train.lock" train_once "$module"
+# No source changed after the last good build began, and the jars are in this tree, which may have moved.
+is_built() {
+  local target file files sources=("$home"/{pom.xml,.mvn,raft-store/pom.xml} "$home"/{raft-store/*,client/wire}/{pom.xml,src/main})
+  [[ $1 == raft-store ]] || sources+=("$home"/{"$1",api-gateway,api-gateway/*,client/java}/{pom.xml,src/main,src/build})
+  target=$(target_of "$1") && [[ -e $target/leme-built && -s $target/classpath ]] || return 1
+  IFS=: read -ra files <<<"$(class_path_of "$1")"
+  for file in "${files[@]}"; do
+    [[ -s $file && ($file != */leme-wire-*.jar || $file == "$home"/client/*) ]] || return 1
   done
-  # They may be meant for the servers of a benchmark.
-  for name in ${!ETCD_@}; do
-    export "${name?}"
-  done
+  [[ -z $(find "${sources[@]}" -newer "$target/leme-built" 2>/dev/null) ]]
 }
 
-train_once() {
-  ! has_cache "$1" || return 0
-  say "training the AOT cache of $1${with_nodes:+ with nodes}, which takes about a minute"
-  train "$1" "$home/target" "$(target_of "$1")/native" || say "the training failed; $1 starts without a cache"
+# prepare PROGRAM: builds it, and trains the caches that `build` or a benchmark needs. For `all`, Java decides what is stale.
+prepare() {
+  print_stored_help
+  find_jdk
+  is_built "$1" || step "-Dleme.build=$1"
+  [[ ${LEME_AOT:-on} != off ]] || return 0
+  case $1:${typed[0]}:${typed[1]:-} in
+    all:*) train raft-store && train api-gateway && train api-gateway -nodes ;;
+    bench:*:compare | bench:*:cost | bench:*:archive) train raft-store ;;
+    bench:*:gateway | bench:*:cluster | bench:*:overload | bench:*:soak | bench:*:history | bench:*:verify)
+      train raft-store && train api-gateway ;;
+    bench:*:workloads) train api-gateway -nodes ;;
+    *:up:* | *:store:* | *:gateway:*) [[ "${typed[*]} " =~ -(version|h|help|help-all)\  ]] || has_cache "$1" \
+      || say "starting without an AOT cache; '$0 build' trains one, for faster starts and first requests" ;;
+  esac
+}
+
+# Help, completion, typing errors, and the commands that need the source tree.
+other_command() {
+  print_stored_help
+  # A typing error must not download a JDK.
+  [[ $1 == help || $1 == --help* ]] || grep -qxF -- "== $1" "$parts/help.txt" || (LEME_FETCH_JDK=off find_jdk) 2>/dev/null \
+    || die "there is no command '$1'; '$program help' lists them"
+  find_jdk
+  case "$program $*" in
+    'leme jdk') printf '%s\n' "$JAVA_HOME" ;;
+    'leme build') prepare all ;;
+    *) exec_tool '' ;;
+  esac
+}
+
+# Plain requests for help need no JDK. help.txt has the text of each command after a line `== NAME`.
+print_stored_help() {
+  [[ "$program ${typed[*]}" =~ ^leme\ (help\ ?(.*)|((.*)\ )?(-h|--help))$ ]] || return 0
+  local name=${BASH_REMATCH[2]}${BASH_REMATCH[4]}
+  awk -v head="== ${name:-leme}" '/^== / { found += inside = ($0 == head); next } inside; END { exit !found }' "$parts/help.txt" || return 0
+  exit
+}
+
+# train PROGRAM [VARIANT]
+train() { variant=${2:-} has_cache "$1" || step "-Dleme.train=$1${2:-}"; }
+
+# step PROPERTY: runs CheckoutMain before the command. It exits with 64 if it has printed help instead.
+step() { await '' exec_tool "$1" || exit $(($? == 64 ? 0 : $?)); }
+
+# exec_tool PROPERTY: becomes CheckoutMain. Plain javac compiles it, because it is what runs Maven.
+exec_tool() {
+  local common=$home/raft-store/common/src/main/java/io/leme/common
+  local sources=({"$home"/api-gateway/launcher/src/main/java/io/leme/launcher/checkout,"$common"/cli}/[[:upper:]]*.java
+    "$common"/syntax/Go{Boolean,Duration}.java)
+  has_tool || exclusively "$tool/lock" compile_tool
+  exec "$JAVA_HOME/bin/java" "@$parts/terminal.options" -Dleme.checkout=true "-Dleme.root=$home" "-Dleme.version=$version" \
+    "-Dleme.program=$program" ${1:+"$1"} -cp "$tool" io.leme.launcher.checkout.CheckoutMain "${typed[@]}"
+}
+has_tool() { [[ -z $(find "${sources[@]}" -newer "$tool/compiled" 2>&1) ]]; }
+compile_tool() {
+  has_tool || "$JAVA_HOME/bin/javac" -J-XX:{TieredStopAtLevel=1,+UseSerialGC} --release 25 -cp "$tool" -d "$tool" "${sources[@]}" || exit
+  touch "$tool/compiled"
 }

@@ -1,25 +1,16 @@
 # shellcheck shell=bash
-# Keeps settings that are meant for other programs from changing what Leme does. It holds for all that
-# `leme` starts: servers, commands, the build and the tests.
+# Keeps settings that are meant for other programs from affecting servers, commands, the build and the tests.
 
-# Java reads arguments and the names of files in the character set of the locale, and in ASCII if any
-# part of the locale is not installed. The user's locale stays on a system that has neither of these.
-use_utf8() {
-  local name
-  for name in C.UTF-8 en_US.UTF-8; do
-    if is_utf8 "$name" 2>/dev/null; then
-      export LC_ALL=$name
-      return
-    fi
-  done
-}
-
-# The shell stays in its previous locale if the new one is not installed.
+# Java reads arguments and file names in the character set of the locale, and in ASCII if any part of the
+# locale is not installed. The shell stays in its previous locale if the new one is not installed.
 is_utf8() {
   local LC_ALL=C letter=$'\303\251'
   LC_ALL=$1
   ((${#letter} == 1))
 }
+for locale_name in C.UTF-8 en_US.UTF-8; do
+  is_utf8 "$locale_name" 2>/dev/null && export LC_ALL=$locale_name && break
+done
 
 # filter_java_options VARIABLE: removes the options that contradict Leme's own: a collector, an archive of
 # classes, a security manager, a locale. All others stay, such as proxies, agents and the size of the heap.
@@ -41,15 +32,7 @@ filter_java_options() {
   [[ $kept != *-XX:* || $kept == *IgnoreUnrecognizedVMOptions* ]] || kept="-XX:+IgnoreUnrecognizedVMOptions $kept"
   [[ $rest != *[![:space:]]* ]] || die "$1 has a quote that is not closed"
   # The JVM announces also a variable that is empty.
-  if [[ -n $kept ]]; then
-    export "$1=$kept"
-  else
-    unset "$1"
-  fi
+  if [[ -n $kept ]]; then export "$1=$kept"; else unset "$1"; fi
 }
-
-use_utf8
-filter_java_options JAVA_TOOL_OPTIONS
-filter_java_options JDK_JAVA_OPTIONS
-filter_java_options _JAVA_OPTIONS
+for variable in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do filter_java_options "$variable"; done
 [[ $home != *:* ]] || die "Java can't load classes from $home, because the path has a colon; move or rename the folder"

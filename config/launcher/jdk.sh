@@ -1,27 +1,43 @@
 # shellcheck shell=bash
 # Finds a JDK 25, else a later one, else installs one into the user's cache.
-
 jdk_release=25
+
+# await ACTIVITY COMMAND...: runs a child, and reports progress unless ACTIVITY is empty. A signal stops the child
+# and then ends this shell, because service managers take an exit code other than 0 for a failure.
+await() {
+  local ticks=0 status=0
+  "${@:2}" &
+  trap 'end_by INT' INT && trap 'end_by TERM' TERM
+  while [[ -n $1 ]] && sleep 0.2 && kill -0 $! 2>/dev/null; do
+    ((++ticks % 35)) || say "  still $1 ($SECONDS s)"
+  done
+  wait $! || status=$?
+  ((status != 143)) || end_by TERM
+  trap - INT TERM
+  return "$status"
+}
+end_by() { kill $! 2>/dev/null || true; trap - "$1"; kill "-$1" $$; exit 130; }
+
+# exclusively LOCK COMMAND...: several members may be started at once. Systems without flock have no guard.
+exclusively() {
+  mkdir -p "${1%/*}" && exec 9>"$1" || exit
+  ! command -v flock >/dev/null || flock -n 9 || await "waiting for another leme, which holds $1" flock 9 || exit
+  "${@:2}" 9>&-
+  exec 9>&-
+}
 
 # release_of FOLDER: puts the feature release of a JDK into `release`, or 0. A runtime is no JDK.
 release_of() {
-  local line pattern='^JAVA_VERSION="([0-9]+)'
-  release=0
-  [[ -x $1/bin/java && -x $1/bin/javac && -r $1/release ]] || return 0
-  while IFS= read -r line; do
-    [[ ! $line =~ $pattern ]] || release=${BASH_REMATCH[1]}
-  done <"$1/release"
+  local pattern='JAVA_VERSION="([0-9]+)'
+  [[ -x $1/bin/java && -x $1/bin/javac && -r $1/release && $(<"$1/release") =~ $pattern ]] && release=${BASH_REMATCH[1]} || release=0
 }
 
 # installed_jdks USER-HOME: the folders that may hold a JDK, one a line.
 installed_jdks() {
   local java
-  if java=$(command -v java) && java=$(readlink -f "$java" 2>/dev/null); then
-    printf '%s\n' "${java%/bin/java}"
-  fi
-  printf '%s\n' /usr/lib{,64}/jvm/* /opt/*jdk* /opt/java/* \
-    "${SDKMAN_DIR:-$1/.sdkman}"/candidates/java/* "$1"/.jdks/* \
-    {"$1",}/Library/Java/JavaVirtualMachines/*/Contents/Home \
+  java=$(readlink -f "$(command -v java)" 2>/dev/null) || true
+  printf '%s\n' "${java%/bin/java}" /usr/lib{,64}/jvm/* /opt/*jdk* /opt/java/* "${SDKMAN_DIR:-$1/.sdkman}"/candidates/java/* \
+    "$1"/.jdks/* {"$1",}/Library/Java/JavaVirtualMachines/*/Contents/Home \
     {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
 }
 
@@ -38,9 +54,7 @@ find_jdk() {
   done <<<"${JAVA_HOME:-}"$'\n'"$(installed_jdks "$user_home")"$'\n'"$cache/home"
   if [[ -z $best ]]; then
     best=$cache/home
-    if [[ ${LEME_FETCH_JDK:-on} != off ]] && mkdir -p "${cache%/*}" 2>/dev/null; then
-      exclusively "$cache.lock" fetch_jdk "$cache"
-    fi
+    [[ ${LEME_FETCH_JDK:-on} == off ]] || ! mkdir -p "${cache%/*}" 2>/dev/null || exclusively "$cache.lock" fetch_jdk "$cache"
     release_of "$best"
     ((release > 0)) || die "no JDK $jdk_release or later was found${JAVA_HOME:+, and JAVA_HOME ($JAVA_HOME) is none}." \
       "Set JAVA_HOME to one, or install one:"$'\n'"  $(jdk_install_command)"
@@ -60,13 +74,10 @@ fetch_jdk() {
     [[ $manager != apt-get ]] || apt_has_jdk || continue
     say "no JDK $jdk_release was found; fetching OpenJDK with $manager into $1 (LEME_FETCH_JDK=off forbids that)"
     rm -rf "$1"
-    if with_progress "fetching the JDK" "$1.log" download_jdk "$manager" "$1"; then
+    if await "fetching the JDK" download_jdk "$manager" "$1"; then
       for jdk in "$1"/lib/jvm "$1"/usr/lib/jvm/*; do
         release_of "$jdk"
-        if ((release == jdk_release)) && trust_as_system "$jdk" >>"$1.log" 2>&1; then
-          ln -s "$jdk" "$1/home"
-          return
-        fi
+        ((release == jdk_release)) && "$jdk/bin/java" "$parts/TrustStoreImport.java" >>"$1.log" 2>&1 && ln -s "$jdk" "$1/home" && return
       done
     fi
     rm -rf "$1"
@@ -74,52 +85,26 @@ fetch_jdk() {
   done
 }
 
-apt_has_jdk() {
-  [[ -n $(apt-cache show "openjdk-$jdk_release-jdk-headless" 2>/dev/null) ]]
-}
+apt_has_jdk() { [[ -n $(apt-cache show "openjdk-$jdk_release-jdk-headless" 2>/dev/null) ]]; }
 
 # download_jdk MANAGER FOLDER: runs in a subshell.
 download_jdk() {
-  local file
-  if [[ $1 != apt-get ]]; then
-    exec "$1" create --yes --quiet --prefix "$2" --override-channels --channel conda-forge "openjdk=$jdk_release"
-  fi
+  exec >"$2.log" 2>&1 </dev/null
+  [[ $1 == apt-get ]] || exec "$1" create --yes --quiet --prefix "$2" --override-channels --channel conda-forge "openjdk=$jdk_release"
   mkdir "$2" && cd "$2" && apt-get download "openjdk-$jdk_release"-{jdk,jre}-headless || return
-  for file in *.deb; do
-    dpkg-deb --extract "$file" . && rm "$file" || return
-  done
+  for file in *.deb; do dpkg-deb --extract "$file" . && rm "$file" || return; done
   # Debian keeps the configuration of a JDK in /etc, behind absolute links.
-  find usr -type l -lname '/etc/java-*' | while IFS= read -r file; do
-    ln -sfn "$2$(readlink "$file")" "$file"
-  done
-}
-
-# trust_as_system JDK: gives it the certificate authorities of the system, because Debian's has none of
-# its own, and because Maven has to pass the same proxies as the package manager.
-trust_as_system() {
-  local bundle
-  for bundle in /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt; do
-    [[ -r $bundle ]] || continue
-    "$1/bin/java" "$parts/TrustStoreImport.java" "$bundle" "$1/lib/security/cacerts"
-    return
-  done
-  "$1/bin/java" -version
+  find usr -type l -lname '/etc/java-*' | while IFS= read -r file; do ln -sfn "$2$(readlink "$file")" "$file"; done
 }
 
 jdk_install_command() {
-  if command -v brew >/dev/null; then
-    echo "brew install openjdk@$jdk_release"
-  elif apt_has_jdk; then
-    echo "sudo apt-get install openjdk-$jdk_release-jdk-headless"
-  elif command -v dnf >/dev/null; then
-    echo "sudo dnf install java-$jdk_release-openjdk-devel"
-  elif command -v zypper >/dev/null; then
-    echo "sudo zypper install java-$jdk_release-openjdk-devel"
-  elif command -v pacman >/dev/null; then
-    echo "sudo pacman -S jdk-openjdk"
-  elif command -v apk >/dev/null; then
-    echo "sudo apk add openjdk$jdk_release-jdk"
-  else
-    echo "curl -fsS https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install java"
-  fi
+  local line
+  for line in "brew install openjdk@$jdk_release" "apt-get install openjdk-$jdk_release-jdk-headless" \
+    {dnf,zypper}" install java-$jdk_release-openjdk-devel" "pacman -S jdk-openjdk" "apk add openjdk$jdk_release-jdk"; do
+    command -v "${line%% *}" >/dev/null || continue
+    [[ $line != apt-get* ]] || apt_has_jdk || continue
+    [[ $line == brew* ]] || line="sudo $line"
+    echo "$line" && return
+  done
+  echo "curl -fsS https://get.sdkman.io | bash && . ~/.sdkman/bin/sdkman-init.sh && sdk install java"
 }

@@ -2,29 +2,20 @@
 # Starts the JVM, in all layouts and in the image. Its fixed options are in the argument files
 # *.options; here are those that depend on the machine and on the AOT cache.
 
-# Whether the kernel gives huge pages to those who ask. A store jumps through memory, and pays for
-# each small page: with huge ones it needs about a tenth less of the processor.
-offers_huge_pages() {
-  local modes=''
-  { read -r modes </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null
-  [[ $modes == *'[madvise]'* || $modes == *'[always]'* ]]
-}
-
 # add_server_options MAIN-CLASS YOUNG ROLE...: adds to `words` the argument files of the roles, and the
 # options that depend on the memory. YOUNG is the largest young generation in MB. With less, much that
 # is short-lived moves to the old generation, where it stays for long.
 add_server_options() {
-  local role memory
-  for role in server "${@:3}"; do
-    words+=("@$parts/$role.options")
-  done
+  local role memory modes
+  for role in server "${@:3}"; do words+=("@$parts/$role.options"); done
   find_memory ''
   size_server "$1" "$2"
   if ((memory < 1024)); then
     # No huge pages, because much of them stays unused.
     # Large buffers go back to the system when they are freed. glibc would raise this threshold.
     export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.mmap_threshold=262144}
-  elif offers_huge_pages; then
+  elif { read -r modes </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null && [[ $modes != *'[never]'* ]]; then
+    # With huge pages a store needs about a tenth less processor time.
     words+=(-XX:+UseTransparentHugePages)
     export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
   fi
@@ -32,8 +23,7 @@ add_server_options() {
 
 # jvm MODULE MAIN-CLASS [OPTIONS]: puts the words that start a main class into `words`.
 jvm() {
-  local module=$1 main=$2 processor_limit='' name
-  shift 2
+  local module=$1 main=$2 processor_limit='' collector='-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC'
   words=("$JAVA_HOME/bin/java" "@$parts/common.options")
   case $main in
     *StoreMain)
@@ -45,21 +35,16 @@ jvm() {
       ;;
     *CeilingMain) add_server_options "$main" 160 store ;;
     *GatewayMain | *LemeMain) add_server_options "$main" 64 gateway ;;
-    *TerminalMain) words+=("@$parts/terminal.options") ;;
+    *TerminalMain | *HelpMain) words+=("@$parts/terminal.options" "-Dleme.program=$program") ;;
   esac
   [[ ! -r $JAVA_HOME/release || $(<"$JAVA_HOME/release") == *'JAVA_VERSION="25'* ]] || words+=("@$parts/later-jdk.options")
   # Native libraries that are still in their jars are unpacked to be loaded. The folder for temporary
   # files may forbid that (noexec), but not the one that this script runs from.
-  if [[ -w $home/target ]]; then
-    for name in leme.native.workdir io.netty.native.workdir ZstdTempFolder; do
-      words+=("-D$name=$home/target")
-    done
-  fi
+  [[ ! -w $home/target ]] || words+=(-D{leme.native.workdir,io.netty.native.workdir,ZstdTempFolder}"=$home/target")
   # The JVM refuses two collectors.
-  local collector='-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC'
   [[ ! ${LEME_JAVA_OPTS:-} =~ $collector ]] || words+=(-XX:-UseSerialGC -XX:-UseParallelGC -XX:-UseG1GC)
   # shellcheck disable=SC2206 # options are words
-  words+=("$@" ${LEME_JAVA_OPTS:-})
+  words+=("${@:3}" ${LEME_JAVA_OPTS:-})
   [[ -z $processor_limit ]] || words+=("-XX:ActiveProcessorCount=$processor_limit")
   words+=(-cp "$(class_path_of "$module")" "$main")
   # glibc would otherwise keep one arena per thread for RocksDB's allocations.
@@ -69,9 +54,10 @@ jvm() {
 
 # Adds to `options` the AOT cache of a module and its native libraries.
 use_prepared_files() {
-  local library folder memory
+  local library memory
   if [[ ${LEME_AOT:-on} != off ]] && has_cache "$1"; then
     options+=("-XX:AOTCache=$(cache_of "$1")")
+    [[ ${variant:-} != -terminal ]] || return 0
     # Servers for tests don't optimize.
     if [[ $1 == raft-store && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
       options+=("@$parts/member-trained.options")
@@ -85,43 +71,20 @@ use_prepared_files() {
       ((memory < 2048)) || options+=(-Dleme.gateway.warmUp=true)
     fi
   fi
-  folder=$(native_folder "$1")
-  for library in "$folder"/librocksdbjni-*; do
+  for library in "$(native_folder "$1")"/librocksdbjni-*; do
     [[ -s $library ]] || continue
-    options+=("-Djava.library.path=$folder")
+    options+=("-Djava.library.path=${library%/*}")
     # RocksDB would start a shell to find out which C library there is.
-    ROCKSDB_MUSL_LIBC=$([[ $library == *-musl.* ]] && echo true || echo false)
-    export ROCKSDB_MUSL_LIBC
+    export ROCKSDB_MUSL_LIBC=false
+    [[ $library != *-musl.* ]] || ROCKSDB_MUSL_LIBC=true
   done
 }
 
 # start MODULE MAIN-CLASS [ARGUMENTS]: becomes the JVM, so that signals reach it.
 start() {
-  local module=$1 main=$2 options=() words
-  shift 2
-  prepare "$module"
-  use_prepared_files "$module"
-  jvm "$module" "$main" ${options[@]+"${options[@]}"}
-  exec -a "${process_name:-${words[0]}}" "${words[@]}" "$@"
-}
-
-# The clients of a gateway have a small cache of their own, because every start loads all classes of
-# its cache. It is made along with that of the gateway.
-terminal_cache() {
-  local cache
-  cache=$(cache_of api-gateway)
-  printf '%s' "${cache%.aot}-terminal.aot"
-}
-
-# start_terminal PROGRAM COMMAND [ARGUMENTS]: as `start`, for a client of a gateway. PROGRAM is the name
-# by which it was called.
-start_terminal() {
-  local options=("-Dleme.program=$1") words
-  shift
-  prepare api-gateway
-  if [[ ${LEME_AOT:-on} != off && -s $(terminal_cache) ]] && has_cache api-gateway; then
-    options+=("-XX:AOTCache=$(terminal_cache)")
-  fi
-  jvm api-gateway io.leme.launcher.TerminalMain "${options[@]}"
-  exec "${words[@]}" "$@"
+  local options=() words
+  prepare "$1"
+  use_prepared_files "$1"
+  jvm "$1" "$2" ${options[@]+"${options[@]}"}
+  exec -a "${process_name:-${words[0]}}" "${words[@]}" "${@:3}"
 }

@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # Divides the memory of the machine or container among the heap of a server, its network buffers and
 # RocksDB, and bounds its threads. All sizes are in MB.
-
 unknown_memory=1048576
 
 # for_control_groups ROOT CONTROLLER FUNCTION: calls the function with the folder of this process's control
@@ -18,11 +17,7 @@ for_control_groups() {
     # A container may know the path of its group on the host only, and sees the group as the root.
     path=${path%/}
     [[ -d $folder$path ]] || path=
-    while true; do
-      "$3" "$folder$path"
-      [[ -n $path ]] || break
-      path=${path%/*}
-    done
+    while "$3" "$folder$path" && [[ -n $path ]]; do path=${path%/*}; done
   done <"$1/proc/self/cgroup"
 }
 
@@ -49,8 +44,7 @@ apply_memory_limit() {
 # find_processors [ROOT]: puts the number of processors that the JVM would count into `processors`.
 find_processors() {
   local option
-  processors=$({ OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc || getconf _NPROCESSORS_ONLN; } 2>/dev/null) \
-    || processors=1
+  processors=$({ OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc || getconf _NPROCESSORS_ONLN; } 2>/dev/null) || processors=1
   for_control_groups "${1:-}" cpu apply_processor_quota
   for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${LEME_JAVA_OPTS:-}; do
     [[ ! $option =~ ^-XX:ActiveProcessorCount=([1-9][0-9]*)$ ]] || processors=${BASH_REMATCH[1]}
@@ -69,13 +63,8 @@ apply_processor_quota() {
 # megabytes NAME SIZE: assigns a size of the JVM's options, such as 2g. Leaves others to the JVM.
 megabytes() {
   [[ $2 =~ ^([1-9][0-9]*)([kKmMgGtT]?)$ ]] || return 0
-  local bytes=${BASH_REMATCH[1]}
-  case ${BASH_REMATCH[2]} in
-    [kK]) bytes=$((bytes << 10)) ;;
-    [mM]) bytes=$((bytes << 20)) ;;
-    [gG]) bytes=$((bytes << 30)) ;;
-    [tT]) bytes=$((bytes << 40)) ;;
-  esac
+  local bytes=${BASH_REMATCH[1]} unit=${BASH_REMATCH[2]} larger
+  for larger in kKmMgGtT mMgGtT gGtT tT; do [[ $unit != ["$larger"] ]] || bytes=$((bytes << 10)); done
   printf -v "$1" %d $((bytes >> 20))
 }
 
@@ -94,14 +83,10 @@ find_own_heap() {
       -XX:InitialHeapSize=* | -XX:MinHeapSize=*) megabytes own_initial "${option#*=}" ;;
       -XX:MaxRAM=*) megabytes ram "${option#*=}" ;;
       -XX:MaxRAMPercentage=*) [[ ! $option =~ =([1-9][0-9]*) ]] || percent=${BASH_REMATCH[1]} ;;
-      -XX:InitialRAMPercentage=*)
-        [[ ! $option =~ =([1-9][0-9]*) ]] || initial_percent=${BASH_REMATCH[1]}
-        ;;
+      -XX:InitialRAMPercentage=*) [[ ! $option =~ =([1-9][0-9]*) ]] || initial_percent=${BASH_REMATCH[1]} ;;
     esac
   done
-  if ((own_heap == 0 && (ram > 0 || percent > 0))); then
-    own_heap=$(((ram > 0 ? ram : memory) * (percent > 0 ? percent : 25) / 100))
-  fi
+  ((own_heap > 0 || ram + percent == 0)) || own_heap=$(((ram > 0 ? ram : memory) * (percent > 0 ? percent : 25) / 100))
   ((own_initial > 0)) || own_initial=$(((ram > 0 ? ram : memory) * initial_percent / 100))
 }
 
@@ -138,17 +123,13 @@ size_server() {
     young=$((heap / 8))
   fi
   words+=("-XX:MaxHeapSize=${heap}m" "-XX:MaxNewSize=${young}m")
-  # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
-  ((own_initial > 0 || own_young > 0)) || words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
-
-  # The serial collector resizes the young generation only in a full collection, which a member rarely has.
-  if [[ $1 == *StoreMain ]] && ((own_initial == 0 && own_young == 0 && young >= 64 && heap >= 192)); then
-    words+=(-XX:NewSize=48m)
-  fi
-
-  # Those of a gateway keep their first size, a sixth of the largest young generation, while eden grows.
-  if ((gateway && own_initial == 0 && own_young == 0 && heap >= 80)); then
-    words+=("-XX:NewSize=$((young / 2))m" -XX:InitialSurvivorRatio=3)
+  if ((own_initial == 0 && own_young == 0)); then
+    # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
+    words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
+    # The serial collector resizes the young generation only in a full collection, which a member rarely has.
+    [[ $1 != *StoreMain ]] || ((young < 64 || heap < 192)) || words+=(-XX:NewSize=48m)
+    # A gateway's survivor spaces keep their first size, a sixth of the largest young generation, while eden grows.
+    ((!gateway || heap < 80)) || words+=("-XX:NewSize=$((young / 2))m" -XX:InitialSurvivorRatio=3)
   fi
 
   # The collector, the compilers, Netty and Leme's own pools all have threads for each processor, whose

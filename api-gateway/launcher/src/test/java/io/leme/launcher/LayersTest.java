@@ -97,7 +97,7 @@ final class LayersTest {
                 .and()
                 .haveNameNotMatching(".*[.](GatewayServer|Terminal|FromOptions)")
                 .and()
-                .haveNameNotMatching(".*[.](WaitLimit|SystemTimers|ClockThread|TimeSlice)")
+                .haveNameNotMatching(".*[.](WaitLimit|SystemTimers|ClockThread|TimeSlice|MavenRun)")
                 .should()
                 .accessTargetWhere(
                         describe(

@@ -74,7 +74,6 @@ class LauncherJdkTest {
                 die() { say "$@"; exit 1; }
                 parts=$0/config/launcher HOME=$1 PATH=$1/bin:$PATH JAVA_HOME= XDG_CACHE_HOME=
                 LEME_FETCH_JDK=on
-                . "$parts/progress.sh"
                 . "$parts/jdk.sh"
                 installed_jdks() { ls -d jdks/* 2>/dev/null; }
                 eval "$2"

@@ -42,6 +42,13 @@ class LauncherTest {
         assertThat(build.toFile().setExecutable(true)).isTrue();
         Path target = Files.createDirectories(tree.resolve("api-gateway/launcher/target"));
         Files.writeString(target.resolve("classpath"), System.getProperty("java.class.path"));
+        // The trees share the launcher's Java, which takes seconds to compile.
+        Files.createDirectories(REPOSITORY.resolve("target/launcher"));
+        for (String shared :
+                List.of("target/launcher", "raft-store/common/src", "api-gateway/launcher/src")) {
+            Files.createDirectories(tree.resolve(shared).getParent());
+            Files.createSymbolicLink(tree.resolve(shared), REPOSITORY.resolve(shared));
+        }
     }
 
     /// The last is a file.
@@ -74,7 +81,7 @@ class LauncherTest {
     void helpAndMistypedCommandsNeedNoBuild(String words, String answer) throws Exception {
         assertThat(run(tree, List.of("LEME_AOT=on"), ("./leme " + words).split(" ")))
                 .contains(answer);
-        assertThat(tree.resolve("target")).doesNotExist();
+        assertThat(tree.resolve("target").toFile().list()).containsExactly("launcher");
     }
 
     @Test
@@ -89,6 +96,33 @@ class LauncherTest {
         assertThat(tree.resolve("target/leme-build.log"))
                 .content()
                 .contains("-Dmaven.test.skip=true", "--projects api-gateway/launcher");
+    }
+
+    @Test
+    void aTestBuildsOnlyItsModuleAndOnlyOnce() throws Exception {
+        Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\necho \"$@\"\n");
+
+        assertThat(run(tree, List.of(), "./leme", "test", "Launcher*Test#a*"))
+                .contains("building api-gateway/launcher with tests");
+        assertThat(tree.resolve("target/leme-build.log"))
+                .content()
+                .contains("--projects config/fixtures,api-gateway/launcher --also-make");
+        assertThat(run(tree, List.of(), "./leme", "test", "api-gateway"))
+                .doesNotContain("building");
+    }
+
+    /// It ends after the libraries, because this tree lacks the files of a release.
+    @Test
+    void librariesAreInstalledUnderTheVersionThatAProjectAsksFor() throws Exception {
+        String version = run(tree, List.of(), "./leme", "version").strip().split(" ")[1];
+        for (String module : List.of("wire", "java", "shaded", "test", "bom")) {
+            Path target = Files.createDirectories(tree.resolve("client/" + module + "/target"));
+            Files.writeString(target.resolve(".flattened-pom.xml"), "<v>" + version + "</v>");
+        }
+
+        assertThat(run(tree, List.of(), "./leme", "install", "--as-version=0.0.7"))
+                .contains("installed io.leme:leme-client:0.0.7");
+        assertThat(tree.resolve("target/install/leme-test.pom")).hasContent("<v>0.0.7</v>");
     }
 
     @Test
@@ -113,9 +147,9 @@ class LauncherTest {
         Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\n" + print + "\n");
         String script =
                 """
-                say() { :; }
-                home=$0 parts=$0/config/launcher && . "$parts/checkout.sh"
-                prepare bench && sh -c "$1"
+                home=$0 parts=$0/config/launcher program=leme typed=(env)
+                . "$parts/jdk.sh" && . "$parts/checkout.sh"
+                prepare bench 2>/dev/null && sh -c "$1"
                 """;
         List<String> settings = List.of("NOTIFY_SOCKET=@n", "WATCHDOG_USEC=5", "ETCD_WAL_DIR=w");
 
@@ -174,7 +208,8 @@ class LauncherTest {
                 .contains("Usage: kubectl leme undo", "  kubectl leme undo deploy/web");
         assertThat(run(folder, List.of(), link, "undo", "--unknown"))
                 .contains("Try: kubectl leme undo --help");
-        assertThat(run(folder, List.of(), link, "up")).contains("'kubectl leme help' lists them");
+        assertThat(run(folder, List.of(), link, "up"))
+                .contains("there is no command 'up'", "Try: kubectl leme --help");
     }
 
     /// `ls` stands in for the JVM, because it refuses the options under the name of its process.

@@ -1,3 +1,5 @@
+package io.leme.launcher.checkout;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,20 +12,18 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/// Runs as a single source file for `leme dist`: copies the libraries of a class path into a
-/// release.
+/// Copies the libraries of a class path into a release.
 ///
 /// - Entries are stored uncompressed, because the archive compresses all libraries together, and
 ///   starts read them faster.
 /// - Native libraries of other platforms are left out. On Linux, those of this one go into a folder
 ///   of their own, because the JVM would otherwise unpack them at each start.
 /// - The licences in each library are copied to where people find them.
-///
-/// Arguments: the folder of the release, its platform such as `linux-x86_64`, and the class path.
 final class ReleaseLibraries {
     private static final Pattern NATIVE =
             Pattern.compile(
-                    "(META-INF/native/.+|librocksdbjni-.+|.+/libzstd-jni-.+)\\.(so|jnilib|dylib|dll)");
+                    "(META-INF/native/.+|librocksdbjni-.+|.+/libzstd-jni-.+)"
+                            + "\\.(so|jnilib|dylib|dll)");
     private static final Pattern LICENCE =
             Pattern.compile("(META-INF/)?(license/)?(LICENSE|NOTICE|COPYING)[^/]*");
 
@@ -35,13 +35,14 @@ final class ReleaseLibraries {
         this.platform = platform;
     }
 
-    public static void main(String[] arguments) throws IOException {
-        var libraries = new ReleaseLibraries(Path.of(arguments[0]), arguments[1]);
+    /// @param platform such as `linux-x86_64`
+    static void copyAll(List<Path> jars, Path release, String platform) throws IOException {
+        var libraries = new ReleaseLibraries(release, platform);
         List<String> names = new ArrayList<>();
-        for (String jar : arguments[2].split(":")) {
-            names.add(libraries.copy(Path.of(jar)));
+        for (Path jar : jars) {
+            names.add(libraries.copy(jar));
         }
-        Files.write(libraries.release.resolve("lib/classpath"), names);
+        Files.write(release.resolve("lib/classpath"), names);
     }
 
     private String copy(Path jar) throws IOException {

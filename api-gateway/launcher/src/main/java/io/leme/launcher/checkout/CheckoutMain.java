@@ -1,0 +1,87 @@
+package io.leme.launcher.checkout;
+
+import static io.leme.launcher.checkout.Checkout.say;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.CommandTree;
+import io.leme.common.cli.HelpMain;
+import io.leme.common.cli.UsageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// Runs a command of the checkout, or a step that precedes another command: the system property
+/// `leme.build` names a program to build, and `leme.train` a cache to train. The arguments are
+/// always the user's words, so that a request for help or a mistyped command starts no build.
+public final class CheckoutMain {
+    /// Tells the script that help was printed in place of a step.
+    private static final int HELP_PRINTED = 64;
+
+    private CheckoutMain() {}
+
+    public static void main(String[] arguments) {
+        Locale.setDefault(Locale.US);
+        Thread main = Thread.currentThread();
+        var finished = new CountDownLatch(1);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(main, finished)));
+        int status = 1;
+        try {
+            status = run(List.of(arguments));
+        } catch (UsageException invalid) {
+            System.err.println(invalid.report("leme " + arguments[0]));
+            status = UsageException.EXIT_CODE;
+        } catch (IOException failure) {
+            // A subclass keeps its name, because its message is often only a path.
+            say(failure.toString().replace("java.io.IOException: ", ""));
+        } catch (InterruptedException _) {
+            // The signal determines the exit code.
+        } finally {
+            finished.countDown();
+        }
+        System.exit(status);
+    }
+
+    /// Stops the child processes, and lets the main thread delete its temporary files.
+    private static void stop(Thread main, CountDownLatch finished) {
+        main.interrupt();
+        ProcessHandle.current().children().forEach(ProcessHandle::destroy);
+        try {
+            finished.await(5, TimeUnit.SECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static int run(List<String> words) throws IOException, InterruptedException {
+        String program = System.getProperty("leme.build");
+        String cache = System.getProperty("leme.train");
+        OptionalInt answer = HelpMain.answer(words);
+        if (answer.isPresent()) {
+            boolean isStep = program != null || cache != null;
+            return isStep && answer.getAsInt() == 0 ? HELP_PRINTED : answer.getAsInt();
+        }
+        var checkout = new Checkout(Path.of(System.getProperty("leme.root")));
+        if (program != null) {
+            new IncrementalBuild(checkout).program(program);
+        } else if (cache != null) {
+            CacheTraining.inCheckout(checkout, cache);
+        } else {
+            CommandLine line = CommandLine.parse(CommandTree.ROOT, words).check();
+            switch (line.command().name()) {
+                case "test" -> {
+                    return new TestCommand(checkout, line).run();
+                }
+                case "check" -> new CheckCommand(checkout).run(line.operands());
+                case "dist" -> new ReleaseCommands(checkout, line).dist();
+                case "install" -> new ReleaseCommands(checkout, line).install();
+                case "image" -> new ReleaseCommands(checkout, line).image();
+                default -> throw new UsageException("unexpected arguments: " + words);
+            }
+        }
+        return 0;
+    }
+}

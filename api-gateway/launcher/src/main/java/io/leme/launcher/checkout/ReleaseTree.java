@@ -1,0 +1,186 @@
+package io.leme.launcher.checkout;
+
+import static io.leme.launcher.checkout.Checkout.say;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.leme.common.cli.CommandTree;
+import io.leme.common.cli.ShellCompletion;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedOutputStream;
+
+/// The files of a release, and their packaging as an archive or as a jar for `leme-test`.
+///
+/// @param parent the folder that contains the release and its packages
+/// @param platform such as `linux-x86_64`
+record ReleaseTree(Checkout checkout, Path parent, String platform) {
+    /// The modules of the JDK that Leme uses, and those for jcmd and Flight Recorder.
+    private static final String MODULES =
+            "java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,"
+                    + "java.xml,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,"
+                    + "jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs";
+
+    static String localPlatform(Checkout checkout) throws IOException {
+        String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
+        boolean musl =
+                Checkout.isInstalled("ldd")
+                        && checkout.outputOf("ldd", "--version").contains("musl");
+        return system.replaceFirst("^mac.*", "macos")
+                + (musl ? "-musl-" : "-")
+                + System.getProperty("os.arch").replace("amd64", "x86_64");
+    }
+
+    private String name() {
+        return "leme-" + checkout.version + "-" + platform;
+    }
+
+    Path folder() {
+        return parent.resolve(name());
+    }
+
+    Path archive() {
+        return parent.resolve(name() + ".tar.xz");
+    }
+
+    /// @param runtime a Java runtime to copy; without it, one is linked from this JDK
+    void create(Optional<Path> runtime) throws IOException, InterruptedException {
+        boolean local = platform.equals(localPlatform(checkout));
+        if (!platform.matches("(linux|linux-musl|macos)-(x86_64|aarch64)")) {
+            throw new IOException(
+                    "there is no release for the platform '"
+                            + platform
+                            + "'; 'leme dist --help' lists them");
+        } else if (runtime.isPresent()) {
+            checkRuntime(runtime.get());
+        } else if (!local) {
+            throw new IOException(
+                    "a release for " + platform + " needs --runtime, a Java 25 runtime for it");
+        }
+        new IncrementalBuild(checkout).program("all");
+        say("packing " + name() + " ...");
+        Checkout.delete(folder());
+        copyPrograms(folder());
+        Path java = folder().resolve("runtime");
+        if (runtime.isPresent()) {
+            checkout.run("cp", "-RL", runtime.get().toAbsolutePath(), java);
+        } else {
+            var small = List.of("--strip-debug", "--no-man-pages", "--no-header-files");
+            checkout.run(
+                    Checkout.jdkTool("jlink"), "--add-modules", MODULES, "--output", java, small);
+        }
+        // Before the training, because the JVM refuses a cache if the times of its jars change.
+        resetTimes();
+        if (local && !"off".equals(System.getenv("LEME_AOT"))) {
+            train();
+            resetTimes();
+        }
+    }
+
+    /// A wrong runtime would otherwise be noticed only on the machine where it fails to start.
+    private static void checkRuntime(Path runtime) throws IOException {
+        String release = Checkout.read(runtime.resolve("release"));
+        if (!Files.exists(runtime.resolve("bin/java")) || !release.contains("JAVA_VERSION=\"25")) {
+            throw new IOException(
+                    runtime
+                            + " is not a Java 25 runtime: bin/java or release is missing, or of"
+                            + " another version");
+        }
+        var missing = new ArrayList<>(List.of(MODULES.split(",")));
+        missing.removeAll(List.of(release.split("[\" ]")));
+        if (!missing.isEmpty()) {
+            say("the runtime lacks modules that some functions need: " + String.join(" ", missing));
+        }
+    }
+
+    private void copyPrograms(Path tree) throws IOException, InterruptedException {
+        for (String name : List.of("bin", "lib/launcher", "lib/native", "share/completion")) {
+            Files.createDirectories(tree.resolve(name));
+        }
+        checkout.run("cp", "-R", "config/release/.", "LICENSE", tree);
+        Files.copy(checkout.path("leme"), tree.resolve("bin/leme"));
+        Files.createSymbolicLink(tree.resolve("bin/kubectl-leme"), Path.of("leme"));
+        for (Path file : Checkout.walk(checkout.path("config/launcher"))) {
+            if (file.toString().matches(".*(/(environment|jvm|memory)\\.sh|\\.options)")) {
+                Files.copy(file, tree.resolve("lib/launcher/" + file.getFileName()));
+            }
+        }
+        Files.writeString(tree.resolve("lib/version"), checkout.version);
+        for (String shell : List.of("bash", "zsh", "fish")) {
+            Path file =
+                    tree.resolve(
+                            "share/completion", shell.equals("zsh") ? "_leme" : "leme." + shell);
+            Files.writeString(file, ShellCompletion.script(shell, CommandTree.RELEASE));
+        }
+        // The class path already has BouncyCastle as one jar without signatures.
+        var jars = new ArrayList<>(checkout.classPath("bench"));
+        jars.removeIf(jar -> jar.toString().matches(".*/bc[a-z]+-jdk18on-[^/]*"));
+        ReleaseLibraries.copyAll(jars, tree, platform);
+    }
+
+    /// Gives all files the same time, so that the same sources make the same archive.
+    private void resetTimes() throws IOException, InterruptedException {
+        checkout.run(
+                "find", folder(), "-exec", "touch", "-h", "-d", checkout.releaseTime, "{}", "+");
+    }
+
+    /// Runs the release itself, because a cache matches only the files that it was made with.
+    private void train() throws IOException, InterruptedException {
+        Path script = folder().resolve("bin/leme");
+        for (String cache : CacheTraining.CACHES) {
+            try (var training = new CacheTraining(checkout, script, cache, parent)) {
+                if (!training.run()) {
+                    throw new IOException("the training failed; LEME_AOT=off packs without caches");
+                }
+                training.saveCaches(folder().resolve("lib/" + cache + ".aot"));
+            }
+        }
+    }
+
+    void pack() throws IOException, InterruptedException {
+        // macOS has no program xz, but its tar compresses by itself.
+        var tar = new ArrayList<>(List.of("XZ_OPT=-2 -T0", "tar", "--create", "--xz"));
+        if (checkout.outputOf("tar", "--version").contains("GNU")) {
+            Collections.addAll(tar, "--sort=name", "--owner=0", "--group=0", "--numeric-owner");
+        }
+        checkout.run("env", tar, "--file", archive(), "--directory", parent, name());
+        say("made " + archive() + size(archive()));
+    }
+
+    /// Writes the files into a jar, with an index of what a jar can't store. A link becomes a copy.
+    void writeJar(Path jar) throws IOException, InterruptedException {
+        var digest = new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32());
+        var executables = new ArrayList<String>();
+        for (Path file : Checkout.walk(folder()).stream().filter(Files::isRegularFile).toList()) {
+            String name = folder().relativize(file).toString();
+            digest.write(name.getBytes(UTF_8));
+            Files.copy(file, digest);
+            if (Files.isExecutable(file)) {
+                executables.add(name);
+            }
+        }
+        Path index = Files.createTempDirectory(parent, "leme-index.");
+        Path properties = Files.createDirectories(index.resolve("META-INF/leme-server"));
+        Files.write(
+                properties.resolve(platform + ".properties"),
+                List.of(
+                        "folder=" + name(), "digest=" + digest.getChecksum().getValue(),
+                        "time=" + checkout.releaseTime,
+                                "executables=" + String.join(" ", executables)));
+        var options = List.of("--create", "--no-manifest", "--date", checkout.releaseTime);
+        List<Object> content = List.of("-C", index, "META-INF", "-C", parent, name());
+        checkout.run(Checkout.jdkTool("jar"), options, "--file", jar, content);
+        Checkout.delete(index);
+    }
+
+    static String size(Path file) {
+        return " (" + Math.ceilDiv(file.toFile().length(), 1 << 20) + " MB)";
+    }
+}
