@@ -22,13 +22,11 @@ has_cache() {
 
 # No source changed after the last good build began, and the jars are in this tree, which may have moved.
 is_built() {
-  local target file files sources=("$home"/{pom.xml,.mvn,raft-store/pom.xml} "$home"/{raft-store/*,client/wire}/{pom.xml,src/main})
+  local target sources=("$home"/{pom.xml,.mvn,raft-store/pom.xml} "$home"/{raft-store/*,client/wire}/{pom.xml,src/main})
   [[ $1 == raft-store ]] || sources+=("$home"/{"$1",api-gateway,api-gateway/*,client/java}/{pom.xml,src/main,src/build})
   target=$(target_of "$1") && [[ -e $target/leme-built && -s $target/classpath ]] || return 1
-  IFS=: read -ra files <<<"$(class_path_of "$1")"
-  for file in "${files[@]}"; do
-    [[ -s $file && ($file != */leme-wire-*.jar || $file == "$home"/client/*) ]] || return 1
-  done
+  [[ :$(<"$target/classpath") == *":$home/client/wire/target/"* && -s $(jar_of "$1") ]] || return 1
+  [[ -s $home/raft-store/server/target/bouncycastle.jar ]] || return 1
   [[ -z $(find "${sources[@]}" -newer "$target/leme-built" 2>/dev/null) ]]
 }
 
