@@ -79,7 +79,7 @@ public final class StoreServer implements AutoCloseable {
     private final MemberPorts ports;
     private Supplier<Optional<String>> stalls = Optional::empty;
 
-    /// The data directory, until the peer port is open. A member without data neither stands nor
+    /// The data directory, until the peer port is open. A member without data neither campaigns nor
     /// votes before that.
     private Optional<MemberDirectory> beforePeers = Optional.empty();
 

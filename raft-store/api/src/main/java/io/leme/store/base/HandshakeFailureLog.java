@@ -40,8 +40,8 @@ public final class HandshakeFailureLog {
         this.intervalStartNanos = ticker.nanos();
     }
 
-    /// For a connection that came in, in etcd's words. Its port is new each time, and tells no
-    /// clients apart.
+    /// Logs an inbound connection, with etcd's message. Clients are identified by host, because
+    /// their port changes with each connection.
     public void rejected(SocketAddress client, Throwable cause) {
         String host = client instanceof InetSocketAddress inet ? inet.getHostString() : "";
         String endpoint = port.name().toLowerCase(Locale.ROOT);
@@ -68,7 +68,8 @@ public final class HandshakeFailureLog {
         log.accept(what + ": " + describe(cause) + more);
     }
 
-    /// The innermost cause says most, such as why a certificate was refused.
+    /// The innermost cause is the most specific, and says for example why a certificate was
+    /// refused.
     private static String describe(Throwable failure) {
         String text = "the connection was closed";
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -4,7 +4,7 @@ package io.leme.store.consensus;
 ///
 /// Threads: any. The changes write to disk, and throw [java.io.UncheckedIOException].
 public interface Voter {
-    /// Whether this member has what it has acknowledged. It votes and stands only if `INTACT`.
+    /// Whether this member has what it has acknowledged. It votes and campaigns only if `INTACT`.
     enum History {
         /// It has started without data, and does not know yet whether it ever had any.
         UNKNOWN,

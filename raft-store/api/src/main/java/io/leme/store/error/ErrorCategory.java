@@ -6,7 +6,7 @@ public enum ErrorCategory {
     BAD_REQUEST,
     /// Nothing was done: retry later or elsewhere.
     NOT_NOW,
-    /// The request was proposed and its fate is not known: it may or may not have been applied.
+    /// The request was proposed and its outcome is not known: it may or may not have been applied.
     UNKNOWN_OUTCOME,
     /// The member cannot be trusted to go on.
     BROKEN

@@ -47,8 +47,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class ClientPort implements AutoCloseable {
     private static final Duration STREAM_CHECK_INTERVAL = Duration.ofMillis(200);
 
-    /// The memory for all requests to the metrics URLs, which need no bodies. It is apart from that
-    /// of clients, because these URLs often take everybody.
+    /// The memory for all requests to the metrics URLs, which need no bodies. It is separate from
+    /// that of clients, because these URLs are often unauthenticated.
     private static final int METRICS_REQUEST_BYTES = 1 << 20;
 
     private static final int METRICS_CONNECTIONS = 64;

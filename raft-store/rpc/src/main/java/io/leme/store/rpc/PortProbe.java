@@ -44,8 +44,8 @@ public final class PortProbe implements AutoCloseable {
         if (address.isUnresolved()) {
             throw new IOException("the host name is unknown");
         }
-        // Scripts take a port that listens for a member that runs. But only sockets that listen
-        // conflict with each other, which matters if two of the member's own URLs have this port.
+        // Scripts treat a listening port as a running member. But only sockets that listen conflict
+        // with each other, which matters if two of the member's own URLs have this port.
         NetworkChannel socket =
                 isNamedTwice(address.getPort()) ? ServerSocketChannel.open() : SocketChannel.open();
         sockets.add(socket).setOption(StandardSocketOptions.SO_REUSEADDR, true);

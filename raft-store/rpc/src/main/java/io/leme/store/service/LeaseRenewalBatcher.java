@@ -30,16 +30,15 @@ import org.jspecify.annotations.Nullable;
 /// never waits for the log to be applied. A lease that is expiring, or that is unknown while
 /// entries wait to be applied, has to: it gets a call of its own.
 ///
-/// While there is no leader, or the leader has lost its place, renewals are retried until the
-/// request timeout, as in etcd: leases survive an election, and so must the streams that renew
-/// them.
+/// While there is no leader, or the leader has stepped down, renewals are retried until the request
+/// timeout, as in etcd: leases survive an election, and so must the streams that renew them.
 ///
 /// Holds a bounded number of renewals for each keep-alive stream. Threads: any.
 final class LeaseRenewalBatcher {
     static final byte RENEW = 16;
     static final byte RENEW_WHEN_APPLIED = 21;
 
-    /// Stands for the TTL of a lease whose fate is in entries that are not applied yet.
+    /// Returned instead of a TTL if the result depends on entries that are not applied yet.
     private static final long UNDECIDED = -1;
 
     private static final int LARGEST_BATCH = 4096;

@@ -63,8 +63,8 @@ public final class MemberPorts {
         this.random = random;
     }
 
-    /// Deletes the `listeners` of a process that was killed, so that nobody takes its ports for the
-    /// new ones. Has to be called as soon as the data directory is locked.
+    /// Deletes the `listeners` of a process that was killed, so that its ports are not mistaken for
+    /// the new ones. Has to be called as soon as the data directory is locked.
     public void forgetEarlierListeners() {
         listenersFile().delete();
     }

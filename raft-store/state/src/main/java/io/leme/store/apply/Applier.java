@@ -98,7 +98,7 @@ public final class Applier
     private void startOn(Backend engine) {
         backend = new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
         sweeper = new CompactionSweeper(backend, compactionStats);
-        // First, because whoever sees the position expects its origin.
+        // Set first, so that a reader of the new position also sees its origin.
         cluster = ClusterRows.of(backend);
         position = positionOf(backend);
         counter = KeyCounter.of(backend);

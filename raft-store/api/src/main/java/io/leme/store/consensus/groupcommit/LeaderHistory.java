@@ -31,7 +31,7 @@ public final class LeaderHistory implements Leadership.Listener {
 
     /// The error for a command that was proposed at this time and has timed out. If a new leader
     /// was found within two election timeouts after that, the old one was failing. If it took
-    /// longer, the old leader was still well when the command was proposed.
+    /// longer, the old leader was still healthy when the command was proposed.
     ///
     /// @param connectionLost whether the connection to the leader broke
     StoreError causeOfTimeout(long proposedNanos, boolean connectionLost) {

@@ -65,7 +65,7 @@ final class S3Calls implements AutoCloseable {
                 UrlConnectionHttpClient.builder()
                         .connectionTimeout(CONNECT_TIMEOUT)
                         .socketTimeout(policy.readTimeout());
-        // Many servers know neither AWS's trailing checksums nor its chunks, but all know MD5.
+        // Many servers lack AWS's trailing checksums and chunked encoding, but all support MD5.
         S3ClientBuilder builder =
                 S3Client.builder()
                         .region(Region.of(location.region()))

@@ -147,7 +147,7 @@ final class S3Download extends InputStream {
         try {
             answer.close();
         } catch (IOException | SdkException ignored) {
-            // Nothing more is wanted from this connection.
+            // The connection is no longer needed.
         }
     }
 

@@ -100,7 +100,7 @@ final class S3Listing {
     }
 
     /// @param goesOn takes the names of each page
-    /// @throws IOException also when the server has more names, but no way to them
+    /// @throws IOException also when the server truncates the list without a usable token
     private void readPages(
             String folder, ListObjectsV2Request.Builder request, Predicate<List<String>> goesOn)
             throws IOException {

@@ -3,7 +3,7 @@ package io.leme.store.archive.format;
 import java.io.IOException;
 
 /// A piece is missing, damaged, or can't be read with the given key or by this release. Unlike
-/// other failures of a bucket, this does not pass. The message begins with the name of the piece.
+/// other failures of a bucket, this is permanent. The message begins with the name of the piece.
 public final class BadPieceException extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -12,7 +12,7 @@ import java.util.List;
 ///
 /// @param end the last entry that was archived
 /// @param completeMillis every write that was answered before this time, by the cluster's clock, is
-///   at or before `end`. Of later times the head tells nothing.
+///   at or before `end`. Later writes may be missing.
 /// @param bases those that are kept, oldest first. Older pieces are about to be deleted.
 /// @param gaps those after the first base, oldest first
 public record Head(
@@ -54,7 +54,7 @@ public record Head(
                         false));
     }
 
-    /// The age of one of the bases. Without an annex, the clock of the head's writer has to tell.
+    /// The age of one of the bases. Without an annex, it is computed from the writer's wall clock.
     public long ageMillis(int place) {
         return annex.equals(HeadAnnex.NONE)
                 ? Math.max(0, completeMillis - bases.get(place).timeMillis())

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// SHA-256 of all that                            32 bytes
 /// ```
 ///
-/// The checksum needs no key, so damage is told from a wrong key. The name in the header reveals a
-/// piece that was renamed, or copied from another timeline.
+/// The checksum needs no key, so damage can be distinguished from a wrong key. The name in the
+/// header reveals a piece that was renamed, or copied from another timeline.
 final class PieceCodec {
     private static final long MAGIC = 0x4c454d4541524348L;
     private static final int VERSION = 1;
@@ -33,7 +33,7 @@ final class PieceCodec {
 
     private final PieceCipher cipher;
 
-    /// How hard a piece is compressed. The leader's processors are for its clients.
+    /// The compression level. It is low, to leave the leader's CPU to client requests.
     enum Effort {
         /// The fastest of Zstandard's regular levels.
         USUAL(1),

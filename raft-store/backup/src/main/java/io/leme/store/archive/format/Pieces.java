@@ -88,7 +88,7 @@ public final class Pieces {
         }
     }
 
-    /// That of the head which counts.
+    /// The fingerprint of the head with the highest term.
     public long fingerprint(Timeline timeline) throws IOException {
         List<HeadName> heads = new Catalog(bucket).heads(timeline);
         return heads.isEmpty() ? NO_HEAD : fingerprint(heads.getLast());
@@ -127,7 +127,7 @@ public final class Pieces {
                             }
                             return last;
                         });
-        // The rest of the piece was read and is sound, so it is not to blame, as for a full disk.
+        // The piece is intact, so the failure is a local one, such as a full disk.
         IOException cause = failure.get();
         if (cause != null) {
             throw new IOException(

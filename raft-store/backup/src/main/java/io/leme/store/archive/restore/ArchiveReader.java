@@ -74,7 +74,7 @@ public final class ArchiveReader implements AutoCloseable {
         return pieces;
     }
 
-    /// The pieces, with lines that tell how much of a large one was read.
+    /// The same pieces, whose reads report their progress to `log`.
     Pieces pieces(RestoreLog log) {
         return pieces.through(name ->
                 new FilterInputStream(bucket.get(name)) {

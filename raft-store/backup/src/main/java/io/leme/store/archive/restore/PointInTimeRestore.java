@@ -129,7 +129,7 @@ public final class PointInTimeRestore implements DataDirectoryBuilder.Source {
                         .noneMatch(i -> runs.get(i).goesBackFrom(runs.get(i - 1)));
     }
 
-    /// False in doubt.
+    /// Whether the timeline ends before `revision`; false if that cannot be determined.
     private boolean endsBefore(TimelineContents timeline, long revision, Path directory)
             throws IOException {
         if (timeline.bases().getLast().revision() >= revision) {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /// Chooses the timeline that holds a moment, and refuses to guess between several.
 record TimelineChoice(List<TimelineContents> all) {
-    /// Tells what only a replay can.
+    /// Replays a timeline to find out whether it ends before a revision.
     interface RevisionBound {
         boolean endsBefore(TimelineContents timeline, long revision) throws IOException;
     }
@@ -62,8 +62,9 @@ record TimelineChoice(List<TimelineContents> all) {
         return last.isEmpty() ? all : last;
     }
 
-    /// A timeline that ends before the time may be that of a cluster which has died. So it is meant
-    /// as well as one that ran beside it, and is ruled out only by one that has followed it.
+    /// A timeline that ends before the time may be that of a cluster which has died. So it is a
+    /// candidate like one that ran at the same time, and is ruled out only by one that has followed
+    /// it.
     private List<TimelineContents> atTime(long millis) {
         List<TimelineContents> begun =
                 all.stream()

@@ -52,7 +52,7 @@ final class TimelineWriter {
     private long writtenFingerprint;
     private long headDueMillis;
 
-    /// What the cluster's time was ahead of the uptime when it was last recorded.
+    /// The cluster's time minus the uptime, at the last reading.
     private long clockOffsetMillis;
 
     /// Whether a head must precede the next segment: the first of this term, or one that names a

@@ -10,9 +10,9 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 
-/// Counts headers that arrive in several frames in the account of their connection. It stands in
-/// front of the HTTP/2 decoder, which collects them and tells nobody before they are complete.
-/// Belongs to the connection's event loop.
+/// Counts headers that arrive in several frames in the account of their connection. It precedes the
+/// HTTP/2 decoder, which buffers them without a callback until they are complete. Belongs to the
+/// connection's event loop.
 public final class HeaderAdmission extends ChannelInboundHandlerAdapter {
     private static final int PREFACE_BYTES = 24;
 

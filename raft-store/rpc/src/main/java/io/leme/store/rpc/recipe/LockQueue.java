@@ -77,7 +77,7 @@ final class LockQueue {
                 response.getResponses(1).getResponseRange().getKvsList().stream().findFirst());
     }
 
-    /// Goes on if the caller gives up, because only the response tells which key has to leave then.
+    /// Is not cancelled with the call, because the response is needed to delete the key then.
     private TxnResponse txnToItsEnd(TxnRequest request) throws StatusException {
         Context detached = Context.current().fork();
         Context ofCall = detached.attach();

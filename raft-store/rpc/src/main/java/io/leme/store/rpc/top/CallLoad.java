@@ -36,7 +36,7 @@ record CallLoad(TrafficMeter meter, MethodDescriptor<?, ?> method, CallOrigin or
                     "(Range|Hash).*|.*(Get|List|Status)|Watch|Snapshot|Alarm|LeaseTimeToLive"
                             + "|LeaseLeases|Locate|Changes|Leader|Observe|Check|Top");
 
-    /// Locks and elections count through the calls that they make, and looking is no load.
+    /// Locks and elections count through the calls that they make, and Top does not count itself.
     private static final Set<String> COUNTED_ONLY_ON_FAILURE =
             Set.of("v3lockpb.Lock", "v3electionpb.Election", TopGrpc.SERVICE_NAME);
 

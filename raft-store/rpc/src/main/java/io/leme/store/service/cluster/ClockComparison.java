@@ -108,12 +108,12 @@ public final class ClockComparison {
         reportedLag = lags;
     }
 
-    /// One question to each of the others. Answers arrive on any thread.
+    /// One request to each other voter. Replies arrive on any thread.
     private final class Round {
         private final Reading start;
         private final int asked;
 
-        /// What each clock is ahead of this member's, which is the first.
+        /// The offset of each clock from this member's, which is the first element.
         private final List<Long> offsets = new ArrayList<>(List.of(0L));
 
         private int ended;
@@ -131,7 +131,7 @@ public final class ClockComparison {
         }
 
         /// The other clock was read between the start and now. Takes the moment at which it agrees
-        /// best, so that a slow answer is no difference.
+        /// best, so that latency does not count as an offset.
         private long offset(byte[] answer) {
             long theirs = ByteBuffer.wrap(answer).getLong();
             return theirs

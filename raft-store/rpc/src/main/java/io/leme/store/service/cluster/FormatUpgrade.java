@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /// Raises the format of the state as soon as every member agrees to a later one. The leader asks
 /// them; one that does not answer counts as not agreeing, like a member of a release that does not
-/// know the question.
+/// support the request.
 ///
 /// [#run] has to be called once a second.
 public final class FormatUpgrade {

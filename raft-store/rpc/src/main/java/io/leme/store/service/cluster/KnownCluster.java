@@ -107,7 +107,7 @@ public final class KnownCluster {
         }
         newest = offered;
         boolean changed = known == null || !known.cluster().equals(offered.cluster());
-        // A member that is alone calls nobody, and nobody asks it.
+        // A cluster of one member does not need the file.
         if (changed && offered.index() >= 0 && offered.cluster().peerUrls().size() > 1) {
             disk.execute(() -> write(offered));
         }

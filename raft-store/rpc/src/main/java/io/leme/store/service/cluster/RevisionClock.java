@@ -41,7 +41,7 @@ public final class RevisionClock {
         }
     }
 
-    /// @param offsetMillis what the cluster's time is ahead of `reading`
+    /// @param offsetMillis the cluster's time minus that of `reading`
     record Confirmed(Reading reading, long offsetMillis) {}
 
     /// @param format the format of the state

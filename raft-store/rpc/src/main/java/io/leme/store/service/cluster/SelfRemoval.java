@@ -27,7 +27,7 @@ public final class SelfRemoval {
     private static final byte MAY_STOP = 22;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    /// Of a member without a leader. A usual election is over before the first question.
+    /// Applies while there is no leader. A normal election ends before the first request.
     private static final int RUNS_BETWEEN_QUESTIONS = 10;
 
     private final long self;

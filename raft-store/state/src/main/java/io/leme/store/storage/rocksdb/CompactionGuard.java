@@ -186,7 +186,7 @@ final class CompactionGuard implements AutoCloseable {
             try {
                 database.setOptions(family, options.build());
             } catch (RocksDBException e) {
-                // The option holds, though a full disk does not take the file that records it.
+                // The option takes effect even if its file cannot be written to a full disk.
                 LOG.debug("cannot save the options", e);
             }
         }

@@ -97,7 +97,7 @@ final class ManualCompaction implements AutoCloseable {
         return left;
     }
 
-    /// Takes back what the guard has cancelled.
+    /// Clears a cancellation by the guard.
     private void renewOptions() {
         options.setCanceled(false);
         if (cancelled) {

@@ -14,7 +14,7 @@ public record FreeSpace(long totalBytes, long freeBytes) {
     private static final boolean ROOT =
             isRootOfHost(System.getProperty("user.name"), Path.of("/proc/self/uid_map"));
 
-    /// ext4 counts 2 % of its blocks, and at most this much, as free but gives them to nobody.
+    /// ext4 counts 2 % of its blocks, and at most this much, as free but never allocates them.
     private static final long EXT4_KEPT_BYTES = 16 << 20;
 
     /// Measures the file system of `directory`.
