@@ -1,6 +1,9 @@
 package io.leme.store.base;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 
 /// Reads what a [ByteOutput] wrote. Every length is checked against the remaining bytes before
 /// anything is allocated, so that malformed input costs no more memory than its own size.
@@ -73,6 +76,24 @@ public final class ByteInput {
 
     public Bytes sized() {
         return raw(count());
+    }
+
+    public String text() {
+        return sized().toUtf8();
+    }
+
+    public List<String> texts() {
+        return list(this::text);
+    }
+
+    /// A count, and that many elements.
+    public <T> List<T> list(Supplier<T> element) {
+        int count = count();
+        List<T> elements = new ArrayList<>(Math.min(count, 1024));
+        for (int i = 0; i < count; i++) {
+            elements.add(element.get());
+        }
+        return elements;
     }
 
     /// As [#sized], but shares the array of a writable buffer if they are most of it. That array

@@ -1,5 +1,7 @@
 package io.leme.store.base;
 
+import java.util.Collection;
+
 /// The target of binary rows and log entries.
 ///
 /// The same code writes to [CountingOutput] to determine a size, and to [ArrayOutput] to fill an
@@ -21,6 +23,19 @@ public interface ByteOutput {
     default void sized(Bytes bytes) {
         varint(bytes.length());
         raw(bytes);
+    }
+
+    /// A length and the text in UTF-8.
+    default void text(String text) {
+        sized(Bytes.utf8(text));
+    }
+
+    /// A count and the texts.
+    default void texts(Collection<String> texts) {
+        varint(texts.size());
+        for (String text : texts) {
+            text(text);
+        }
     }
 
     default void flag(boolean value) {

@@ -64,6 +64,13 @@ public final class Bytes implements Comparable<Bytes> {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /// A number as [ByteOutput#fixed64] writes it.
+    public static Bytes fixed64(long number) {
+        var output = new ArrayOutput(Long.BYTES);
+        output.fixed64(number);
+        return output.toBytes();
+    }
+
     public int length() {
         return length;
     }

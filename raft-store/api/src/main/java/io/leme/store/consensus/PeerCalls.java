@@ -1,5 +1,6 @@
 package io.leme.store.consensus;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,6 +13,13 @@ public interface PeerCalls {
 
     /// Registers the handler for a kind of call. Kinds below 16 are reserved for the log.
     void serve(byte kind, Handler handler);
+
+    /// A payload of numbers, 8 bytes each.
+    static byte[] payload(long... numbers) {
+        ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES * numbers.length);
+        buffer.asLongBuffer().put(numbers);
+        return buffer.array();
+    }
 
     @FunctionalInterface
     interface Handler {

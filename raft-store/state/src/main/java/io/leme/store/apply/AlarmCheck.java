@@ -43,39 +43,22 @@ final class AlarmCheck {
 
     private static boolean changesKeys(Command command) {
         return switch (command) {
-            case Put put -> true;
-            case DeleteRange delete -> true;
-            case Transaction txn -> true;
-            case Compact compact -> true;
-            case GrantLease grant -> true;
-            case RevokeLease revoke -> true;
-            case ExpireLease expire -> true;
+            case Put _, DeleteRange _, Transaction _, Compact _ -> true;
+            case GrantLease _, RevokeLease _, ExpireLease _ -> true;
             case CallerCommand callerCommand -> changesKeys(callerCommand.command());
-            case PublishMember member -> false;
-            case SwitchAlarm alarm -> false;
-            case AuthChange change -> false;
-            case Login login -> false;
-            case MemberChange change -> false;
-            case MetaChange change -> false;
+            case PublishMember _, MemberChange _, MetaChange _ -> false;
+            case SwitchAlarm _, AuthChange _, Login _ -> false;
         };
     }
 
     private static boolean needsSpace(Command command) {
         return switch (command) {
-            case Put put -> true;
-            case GrantLease grant -> true;
+            case Put _, GrantLease _ -> true;
             case Transaction txn -> puts(txn);
             case CallerCommand callerCommand -> needsSpace(callerCommand.command());
-            case DeleteRange delete -> false;
-            case Compact compact -> false;
-            case RevokeLease revoke -> false;
-            case ExpireLease expire -> false;
-            case PublishMember member -> false;
-            case SwitchAlarm alarm -> false;
-            case AuthChange change -> false;
-            case Login login -> false;
-            case MemberChange change -> false;
-            case MetaChange change -> false;
+            case DeleteRange _, Compact _, RevokeLease _, ExpireLease _ -> false;
+            case PublishMember _, MemberChange _, MetaChange _ -> false;
+            case SwitchAlarm _, AuthChange _, Login _ -> false;
         };
     }
 
@@ -88,8 +71,7 @@ final class AlarmCheck {
         return switch (operation) {
             case Put put -> true;
             case Transaction inner -> puts(inner);
-            case Range range -> false;
-            case DeleteRange delete -> false;
+            case Range _, DeleteRange _ -> false;
         };
     }
 }

@@ -1,11 +1,9 @@
 package io.leme.store.apply;
 
 import io.leme.store.base.ArrayOutput;
-import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.SwitchAlarm;
-import io.leme.store.storage.Cursor;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
@@ -18,9 +16,6 @@ import java.util.List;
 /// the value is empty.
 public final class AlarmTable {
     private static final Bytes PREFIX = Bytes.utf8("alarm/");
-
-    /// The upper bound of the alarms' keys: "0" follows "/" in ASCII.
-    private static final Bytes AFTER_PREFIX = Bytes.utf8("alarm0");
 
     private static final int NO_SPACE = 1;
     private static final int CORRUPT = 2;
@@ -37,15 +32,13 @@ public final class AlarmTable {
 
     public static List<Alarm> all(Reader rows) {
         List<Alarm> alarms = new ArrayList<>();
-        try (Cursor cursor = rows.cursor(Table.META, PREFIX, AFTER_PREFIX)) {
-            while (cursor.next()) {
-                var key = new ByteInput(cursor.key());
-                key.skip(PREFIX.length());
-                Alarm.Kind kind =
-                        key.octet() == NO_SPACE ? Alarm.Kind.NO_SPACE : Alarm.Kind.CORRUPT;
-                alarms.add(new Alarm(key.fixed64(), kind));
-            }
-        }
+        rows.forEachMeta(
+                PREFIX,
+                (key, _) -> {
+                    Alarm.Kind kind =
+                            key.octet() == NO_SPACE ? Alarm.Kind.NO_SPACE : Alarm.Kind.CORRUPT;
+                    alarms.add(new Alarm(key.fixed64(), kind));
+                });
         return List.copyOf(alarms);
     }
 

@@ -100,7 +100,7 @@ public final class Applier
         sweeper = new CompactionSweeper(backend, compactionStats);
         // Set first, so that a reader of the new position also sees its origin.
         cluster = ClusterRows.of(backend);
-        position = positionOf(backend);
+        position = StatePosition.read(backend);
         counter = KeyCounter.of(backend);
         admission.load(backend);
         publisher.publish(backend.snapshot(), position, counter);
@@ -227,7 +227,7 @@ public final class Applier
     public LogPosition checkpoint(Path target) {
         backend.checkpoint(target);
         try (Backend copy = backends.open(target)) {
-            return logPosition(positionOf(copy));
+            return logPosition(StatePosition.read(copy));
         }
     }
 
@@ -385,10 +385,6 @@ public final class Applier
             publisher.close();
         }
         backend.close();
-    }
-
-    private static StatePosition positionOf(Backend backend) {
-        return StatePosition.read(backend);
     }
 
     private static LogPosition logPosition(StatePosition position) {

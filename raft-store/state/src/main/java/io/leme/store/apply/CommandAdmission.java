@@ -107,8 +107,7 @@ final class CommandAdmission {
                 case RevokeLease revoke ->
                         auth.refusalOfAnonymous(caller)
                                 .or(() -> access.refusalOfLease(revoke.id()));
-                case AuthChange change -> auth.refusalToAdminister(caller);
-                case MemberChange change -> auth.refusalToAdminister(caller);
+                case AuthChange _, MemberChange _ -> auth.refusalToAdminister(caller);
                 case CallerCommand nested ->
                         throw new IllegalStateException("nested caller commands");
                 case Compact compact -> Optional.empty();
@@ -117,10 +116,7 @@ final class CommandAdmission {
                         caller.equals(CallerIdentity.ANONYMOUS)
                                 ? Optional.empty()
                                 : auth.refusalToAdminister(caller);
-                case ExpireLease expire -> Optional.empty();
-                case PublishMember member -> Optional.empty();
-                case MetaChange change -> Optional.empty();
-                case Login login -> Optional.empty();
+                case ExpireLease _, PublishMember _, MetaChange _, Login _ -> Optional.empty();
             };
         }
     }

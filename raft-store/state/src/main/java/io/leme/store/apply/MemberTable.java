@@ -7,7 +7,6 @@ import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.storage.Cursor;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
@@ -25,11 +24,6 @@ import java.util.TreeSet;
 final class MemberTable {
     private static final Bytes MEMBER = Bytes.utf8("member/");
     private static final Bytes REMOVED = Bytes.utf8("removed/");
-
-    /// The upper bound of the members' keys: "0" follows "/" in ASCII.
-    private static final Bytes AFTER_MEMBERS = Bytes.utf8("member0");
-
-    private static final Bytes AFTER_REMOVED = Bytes.utf8("removed0");
 
     private MemberTable() {}
 
@@ -130,9 +124,9 @@ final class MemberTable {
 
     private static void put(IndexedBatch rows, MemberRecord member) {
         var row = new ArrayOutput(256);
-        row.sized(Bytes.utf8(member.name()));
-        texts(row, member.peerUrls());
-        texts(row, member.clientUrls());
+        row.text(member.name());
+        row.texts(member.peerUrls());
+        row.texts(member.clientUrls());
         row.flag(member.learner());
         rows.put(Table.META, key(MEMBER, member.id()), row.toBytes());
     }
@@ -140,31 +134,15 @@ final class MemberTable {
     /// Reads the registry. Members are sorted by id as unsigned numbers.
     static MemberRegistry read(Reader rows) {
         List<MemberRecord> members = new ArrayList<>();
-        try (Cursor cursor = rows.cursor(Table.META, MEMBER, AFTER_MEMBERS)) {
-            while (cursor.next()) {
-                var row = new ByteInput(cursor.value());
-                members.add(
-                        new MemberRecord(
-                                id(cursor, MEMBER),
-                                row.sized().toUtf8(),
-                                texts(row),
-                                texts(row),
-                                row.remaining() > 0 && row.flag()));
-            }
-        }
+        rows.forEachMeta(MEMBER, (key, row) -> members.add(decode(key.fixed64(), row)));
         Set<Long> removed = new HashSet<>();
-        try (Cursor cursor = rows.cursor(Table.META, REMOVED, AFTER_REMOVED)) {
-            while (cursor.next()) {
-                removed.add(id(cursor, REMOVED));
-            }
-        }
+        rows.forEachMeta(REMOVED, (key, _) -> removed.add(key.fixed64()));
         return new MemberRegistry(members, removed);
     }
 
-    private static long id(Cursor cursor, Bytes prefix) {
-        var key = new ByteInput(cursor.key());
-        key.skip(prefix.length());
-        return key.fixed64();
+    private static MemberRecord decode(long id, ByteInput row) {
+        return new MemberRecord(
+                id, row.text(), row.texts(), row.texts(), row.hasMore() && row.flag());
     }
 
     private static Bytes key(Bytes prefix, long id) {
@@ -172,21 +150,5 @@ final class MemberTable {
         key.raw(prefix);
         key.fixed64(id);
         return key.toBytes();
-    }
-
-    private static void texts(ArrayOutput row, List<String> texts) {
-        row.varint(texts.size());
-        for (String text : texts) {
-            row.sized(Bytes.utf8(text));
-        }
-    }
-
-    private static List<String> texts(ByteInput row) {
-        int count = row.count();
-        List<String> texts = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            texts.add(row.sized().toUtf8());
-        }
-        return texts;
     }
 }

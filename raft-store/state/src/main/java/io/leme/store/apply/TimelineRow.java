@@ -1,6 +1,5 @@
 package io.leme.store.apply;
 
-import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.MetaChange.BeginTimeline;
@@ -25,9 +24,7 @@ public final class TimelineRow {
 
     static void begin(IndexedBatch rows, BeginTimeline begin) {
         if (read(rows) == begin.previous()) {
-            var row = new ArrayOutput(Long.BYTES);
-            row.fixed64(begin.id());
-            rows.put(Table.META, KEY, row.toBytes());
+            rows.put(Table.META, KEY, Bytes.fixed64(begin.id()));
         }
     }
 

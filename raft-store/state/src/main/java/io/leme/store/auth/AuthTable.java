@@ -6,16 +6,13 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.Permission;
-import io.leme.store.storage.Cursor;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 
 /// Stores an [AuthState] in [Table#META].
 ///
@@ -28,11 +25,6 @@ public final class AuthTable {
     private static final String ROLE = "auth/role/";
     private static final String USER = "auth/user/";
 
-    /// The upper bound of the roles' keys: "0" follows "/" in ASCII.
-    private static final Bytes AFTER_ROLES = Bytes.utf8("auth/role0");
-
-    private static final Bytes AFTER_USERS = Bytes.utf8("auth/user0");
-
     private AuthTable() {}
 
     public static AuthState read(Reader rows) {
@@ -41,7 +33,9 @@ public final class AuthTable {
             return AuthState.FRESH;
         }
         var input = new ByteInput(head);
-        return new AuthState(input.flag(), input.varint(), users(rows), roles(rows));
+        var users = readAll(rows, USER, AuthTable::user);
+        var roles = readAll(rows, ROLE, AuthTable::role);
+        return new AuthState(input.flag(), input.varint(), users, roles);
     }
 
     /// Writes the differences between two states.
@@ -66,9 +60,8 @@ public final class AuthTable {
 
     private static Bytes row(AuthUser user) {
         var row = new ArrayOutput(128);
-        row.sized(Bytes.utf8(user.hash()));
-        row.varint(user.roles().size());
-        user.roles().forEach(role -> row.sized(Bytes.utf8(role)));
+        row.text(user.hash());
+        row.texts(user.roles());
         return row.toBytes();
     }
 
@@ -88,41 +81,28 @@ public final class AuthTable {
         return row.toBytes();
     }
 
-    private static NavigableMap<String, AuthUser> users(Reader rows) {
-        NavigableMap<String, AuthUser> users = new TreeMap<>();
-        try (Cursor cursor = rows.cursor(Table.META, Bytes.utf8(USER), AFTER_USERS)) {
-            while (cursor.next()) {
-                String name = name(cursor, USER);
-                var row = new ByteInput(cursor.value());
-                String hash = row.sized().toUtf8();
-                NavigableSet<String> roles = new TreeSet<>();
-                int count = row.count();
-                for (int i = 0; i < count; i++) {
-                    roles.add(row.sized().toUtf8());
-                }
-                users.put(name, new AuthUser(name, hash, roles));
-            }
-        }
-        return users;
+    private static <T> NavigableMap<String, T> readAll(
+            Reader rows, String prefix, BiFunction<String, ByteInput, T> decoder) {
+        NavigableMap<String, T> all = new TreeMap<>();
+        rows.forEachMeta(
+                Bytes.utf8(prefix),
+                (key, row) -> {
+                    String name = key.rest().toUtf8();
+                    all.put(name, decoder.apply(name, row));
+                });
+        return all;
     }
 
-    private static NavigableMap<String, AuthRole> roles(Reader rows) {
-        NavigableMap<String, AuthRole> roles = new TreeMap<>();
-        try (Cursor cursor = rows.cursor(Table.META, Bytes.utf8(ROLE), AFTER_ROLES)) {
-            while (cursor.next()) {
-                String name = name(cursor, ROLE);
-                var row = new ByteInput(cursor.value());
-                List<Permission> permissions = new ArrayList<>();
-                int count = row.count();
-                for (int i = 0; i < count; i++) {
-                    permissions.add(
-                            new Permission(
-                                    kind(row.octet()), new KeyInterval(row.sized(), row.sized())));
-                }
-                roles.put(name, new AuthRole(name, permissions));
-            }
-        }
-        return roles;
+    private static AuthUser user(String name, ByteInput row) {
+        return new AuthUser(name, row.text(), new TreeSet<>(row.texts()));
+    }
+
+    private static AuthRole role(String name, ByteInput row) {
+        return new AuthRole(name, row.list(() -> permission(row)));
+    }
+
+    private static Permission permission(ByteInput row) {
+        return new Permission(kind(row.octet()), new KeyInterval(row.sized(), row.sized()));
     }
 
     private static Permission.Kind kind(int octet) {
@@ -132,9 +112,5 @@ public final class AuthTable {
             case 2 -> Permission.Kind.READ_WRITE;
             default -> throw new MalformedBytesException("unknown permission " + octet);
         };
-    }
-
-    private static String name(Cursor cursor, String prefix) {
-        return cursor.key().toUtf8().substring(prefix.length());
     }
 }

@@ -55,19 +55,13 @@ final class AuthTransition {
         if (root == null) {
             throw refused(StoreError.ROOT_USER_MISSING);
         }
-        if (!root.isRoot()) {
-            throw refused(StoreError.ROOT_ROLE_MISSING);
-        }
+        refuseIf(!root.isRoot(), StoreError.ROOT_ROLE_MISSING);
         return new AuthState(true, before.revision(), users, roles);
     }
 
     private AuthState addUser(String name, String hash) {
-        if (name.isEmpty()) {
-            throw refused(StoreError.USER_EMPTY);
-        }
-        if (users.containsKey(name)) {
-            throw refused(StoreError.USER_EXISTS);
-        }
+        refuseIf(name.isEmpty(), StoreError.USER_EMPTY);
+        refuseIf(users.containsKey(name), StoreError.USER_EXISTS);
         users.put(name, new AuthUser(name, hash, new TreeSet<>()));
         return next(before.enabled());
     }
@@ -80,9 +74,7 @@ final class AuthTransition {
     }
 
     private AuthState deleteUser(String name) {
-        if (before.enabled() && name.equals(ROOT)) {
-            throw refused(StoreError.INVALID_AUTH_MANAGEMENT);
-        }
+        refuseIf(before.enabled() && name.equals(ROOT), StoreError.INVALID_AUTH_MANAGEMENT);
         before.user(name);
         users.remove(name);
         return next(before.enabled());
@@ -103,32 +95,24 @@ final class AuthTransition {
     }
 
     private AuthState revokeRole(String name, String role) {
-        if (before.enabled() && name.equals(ROOT) && role.equals(ROOT)) {
-            throw refused(StoreError.INVALID_AUTH_MANAGEMENT);
-        }
+        refuseIf(
+                before.enabled() && name.equals(ROOT) && role.equals(ROOT),
+                StoreError.INVALID_AUTH_MANAGEMENT);
         AuthUser user = before.user(name);
-        if (!user.roles().contains(role)) {
-            throw refused(StoreError.ROLE_NOT_GRANTED);
-        }
+        refuseIf(!user.roles().contains(role), StoreError.ROLE_NOT_GRANTED);
         users.put(name, user.without(role));
         return next(before.enabled());
     }
 
     private AuthState addRole(String name) {
-        if (name.isEmpty()) {
-            throw refused(StoreError.ROLE_EMPTY);
-        }
-        if (roles.containsKey(name)) {
-            throw refused(StoreError.ROLE_EXISTS);
-        }
+        refuseIf(name.isEmpty(), StoreError.ROLE_EMPTY);
+        refuseIf(roles.containsKey(name), StoreError.ROLE_EXISTS);
         roles.put(name, new AuthRole(name, List.of()));
         return next(before.enabled());
     }
 
     private AuthState deleteRole(String name) {
-        if (before.enabled() && name.equals(ROOT)) {
-            throw refused(StoreError.INVALID_AUTH_MANAGEMENT);
-        }
+        refuseIf(before.enabled() && name.equals(ROOT), StoreError.INVALID_AUTH_MANAGEMENT);
         before.role(name);
         roles.remove(name);
         users.replaceAll((userName, user) -> user.without(name));
@@ -137,9 +121,7 @@ final class AuthTransition {
 
     private AuthState grantPermission(AuthChange.GrantPermission grant) {
         KeyInterval range = grant.permission().range();
-        if (range.from().isEmpty() || range.isEmpty()) {
-            throw refused(StoreError.INVALID_AUTH_MANAGEMENT);
-        }
+        refuseIf(range.from().isEmpty() || range.isEmpty(), StoreError.INVALID_AUTH_MANAGEMENT);
         AuthRole role = before.role(grant.role());
         roles.put(grant.role(), role.with(grant.permission()));
         return next(before.enabled());
@@ -147,6 +129,12 @@ final class AuthTransition {
 
     private AuthState next(boolean enabled) {
         return new AuthState(enabled, before.revision() + 1, users, roles);
+    }
+
+    private static void refuseIf(boolean condition, StoreError error) {
+        if (condition) {
+            throw refused(error);
+        }
     }
 
     private static StoreErrorException refused(StoreError error) {

@@ -53,9 +53,7 @@ public final class LeaseReader {
     }
 
     static Bytes leaseKey(long id) {
-        var row = new ArrayOutput(Long.BYTES);
-        row.fixed64(id);
-        return row.toBytes();
+        return Bytes.fixed64(id);
     }
 
     static Bytes attachmentKey(long id, Bytes key) {

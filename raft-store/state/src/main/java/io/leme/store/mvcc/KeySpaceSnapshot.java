@@ -1,8 +1,6 @@
 package io.leme.store.mvcc;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.command.DeleteRange;
-import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
@@ -82,19 +80,12 @@ final class KeySpaceSnapshot {
 
         List<Result> responses = new ArrayList<>();
         for (TxnOperation operation : path.operations()) {
-            responses.add(
-                    switch (operation) {
-                        case Range range -> new RangeQuery(keys, range, position.revision()).run();
-                        case Put put -> throw notReadOnly();
-                        case DeleteRange delete -> throw notReadOnly();
-                        case Transaction inner -> throw notReadOnly();
-                    });
+            if (!(operation instanceof Range range)) {
+                throw new IllegalArgumentException("a view runs transactions of ranges only");
+            }
+            responses.add(new RangeQuery(keys, range, position.revision()).run());
         }
         return new Result.TxnDone(position.revision(), path.succeeded(), responses);
-    }
-
-    private static IllegalArgumentException notReadOnly() {
-        return new IllegalArgumentException("a view runs transactions of ranges only");
     }
 
     ReadView.History history(

@@ -122,10 +122,6 @@ public final class IndexedBatch implements Reader {
     }
 
     private Map<Bytes, Change> changesOf(Table table) {
-        Map<Bytes, Change> found = changes.get(table);
-        if (found == null) {
-            throw new IllegalStateException("no such table: " + table);
-        }
-        return found;
+        return Objects.requireNonNull(changes.get(table));
     }
 }

@@ -1,6 +1,9 @@
 package io.leme.store.storage;
 
+import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads rows of tables.
@@ -21,5 +24,18 @@ public interface Reader {
     /// The same rows from the last to the first. Only snapshots support this.
     default Cursor reverseCursor(Table table, Bytes from, Bytes until) {
         throw new UnsupportedOperationException("only a snapshot is read in reverse");
+    }
+
+    /// Visits the rows of [Table#META] whose keys begin with `prefix`, in key order.
+    ///
+    /// @param visitor gets the rest of the key, and the value
+    default void forEachMeta(Bytes prefix, BiConsumer<ByteInput, ByteInput> visitor) {
+        try (Cursor rows = cursor(Table.META, prefix, KeyInterval.ofPrefix(prefix).end())) {
+            while (rows.next()) {
+                var key = new ByteInput(rows.key());
+                key.skip(prefix.length());
+                visitor.accept(key, new ByteInput(rows.value()));
+            }
+        }
     }
 }

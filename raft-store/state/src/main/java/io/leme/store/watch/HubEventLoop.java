@@ -46,7 +46,7 @@ public final class HubEventLoop implements AutoCloseable {
     private final Consumer<List<RevisionEvents>> deliver;
     private final Runnable resync;
     private final Runnable flush;
-    private final FailureListener failure;
+    private final Consumer<Throwable> failure;
     private final Thread thread;
     private volatile boolean closed;
 
@@ -59,18 +59,12 @@ public final class HubEventLoop implements AutoCloseable {
         record Task(Runnable work) implements Entry {}
     }
 
-    /// Notified when an error has ended the thread.
-    @FunctionalInterface
-    public interface FailureListener {
-        void failed(Throwable cause);
-    }
-
     /// `flush` runs when the queue is empty, and regularly while it never is.
     HubEventLoop(
             Consumer<List<RevisionEvents>> deliver,
             Runnable resync,
             Runnable flush,
-            FailureListener failure) {
+            Consumer<Throwable> failure) {
         this.deliver = deliver;
         this.resync = resync;
         this.flush = flush;
@@ -152,7 +146,7 @@ public final class HubEventLoop implements AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (Throwable cause) {
             if (!closed) {
-                failure.failed(cause);
+                failure.accept(cause);
             }
         }
     }

@@ -18,6 +18,7 @@ public final class HubWatchStream {
     final WatchSendQueue sendQueue;
     final boolean isQuick;
     private final WatchHub hub;
+    private final HistoryDelivery history;
 
     /// The number of unsynced watchers for each selection.
     private final Map<EventSelection, Integer> unsynced = new LinkedHashMap<>();
@@ -28,8 +29,9 @@ public final class HubWatchStream {
     private int reads;
     private boolean closed;
 
-    HubWatchStream(WatchHub hub, WatchSink sink, QueuedEvents queued) {
+    HubWatchStream(WatchHub hub, HistoryDelivery history, WatchSink sink, QueuedEvents queued) {
         this.hub = hub;
+        this.history = history;
         this.isQuick = sink.isQuick();
         this.sendQueue = new WatchSendQueue(sink, queued, hub::unflushed, this::updateBacklog);
     }
@@ -142,9 +144,9 @@ public final class HubWatchStream {
         while (started && takesHistory()) {
             started =
                     unsynced.keySet().stream()
-                            .filter(selection -> !hub.isReadingHistory(selection))
+                            .filter(selection -> !history.isReading(selection))
                             .findFirst()
-                            .map(hub::readHistory)
+                            .map(history::read)
                             .orElse(false);
         }
     }

@@ -27,7 +27,7 @@ public final class RevisionBatcher {
     public void add(long revision, EncodedEvent event) {
         EventField encoded = event.encoded(encoder, withPrevious);
         if (revision != openLast && openBytes + encoded.length() > MESSAGE_BYTES) {
-            close();
+            split();
         }
         if (open.isEmpty()) {
             openFirst = revision;
@@ -37,18 +37,14 @@ public final class RevisionBatcher {
         openLast = revision;
     }
 
-    /// Events that are added from now on go into another message.
-    public void split() {
-        close();
-    }
-
     /// Returns the messages with everything that was added.
     public List<Piece> pieces() {
-        close();
+        split();
         return pieces;
     }
 
-    private void close() {
+    /// Events that are added from now on go into another message.
+    public void split() {
         if (open.isEmpty()) {
             return;
         }

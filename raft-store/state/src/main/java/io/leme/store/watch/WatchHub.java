@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Registers watchers and sends them the events of each applied revision. Watchers that start in
@@ -72,7 +73,7 @@ public final class WatchHub implements AutoCloseable {
             EventEncoder encoder,
             Executor history,
             int maxRequestBytes,
-            HubEventLoop.FailureListener failure) {
+            Consumer<Throwable> failure) {
         this.views = views;
         this.encoder = encoder;
         this.fragmenter = new EventFragmenter(maxRequestBytes);
@@ -95,7 +96,7 @@ public final class WatchHub implements AutoCloseable {
     public HubWatchStream open(WatchSink sink) {
         counters.streams.incrementAndGet();
         slowStreams.addAndGet(sink.isQuick() ? 0 : 1);
-        return new HubWatchStream(this, sink, queued);
+        return new HubWatchStream(this, history, sink, queued);
     }
 
     /// Passes on applied revisions, in order. Never blocks.
@@ -257,15 +258,6 @@ public final class WatchHub implements AutoCloseable {
             }
             watcher.idle = true;
         });
-    }
-
-    boolean isReadingHistory(EventSelection selection) {
-        return history.isReading(selection);
-    }
-
-    /// As [HistoryDelivery#read].
-    boolean readHistory(EventSelection selection) {
-        return history.read(selection);
     }
 
     private final class HistoryListener implements HistoryDelivery.Listener {

@@ -26,9 +26,6 @@ import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
 import io.leme.store.command.TxnOperation;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Supplier;
 
 /// Decodes commands that [CommandWriter] has encoded.
 final class CommandReader {
@@ -70,13 +67,13 @@ final class CommandReader {
             case Tags.PUBLISH_MEMBER -> member();
             case Tags.SWITCH_ALARM -> alarm();
             case Tags.ON_BEHALF -> onBehalf();
-            case Tags.LOGIN -> new Login(text(), input.varint(), text());
+            case Tags.LOGIN -> new Login(input.text(), input.varint(), input.text());
             case Tags.ADD_MEMBER ->
-                    new MemberChange.Add(input.fixed64(), list(this::text), input.flag());
+                    new MemberChange.Add(input.fixed64(), input.texts(), input.flag());
             case Tags.REMOVE_MEMBER -> new MemberChange.Remove(input.fixed64());
-            case Tags.UPDATE_MEMBER -> new MemberChange.Update(input.fixed64(), list(this::text));
+            case Tags.UPDATE_MEMBER -> new MemberChange.Update(input.fixed64(), input.texts());
             case Tags.PROMOTE_MEMBER -> new MemberChange.Promote(input.fixed64());
-            case Tags.RAISE_FORMAT -> new RaiseFormat(input.varint(), list(input::fixed64));
+            case Tags.RAISE_FORMAT -> new RaiseFormat(input.varint(), input.list(input::fixed64));
             case Tags.BEGIN_TIMELINE -> new BeginTimeline(input.fixed64(), input.fixed64());
             case Tags.SET_TIME_BACK -> new SetTimeBack(input.fixed64());
             default -> auth(tag);
@@ -89,7 +86,7 @@ final class CommandReader {
     }
 
     private CallerCommand onBehalf() {
-        String user = text();
+        String user = input.text();
         long authRevision = input.varint();
         int tag = input.octet();
         if (tag == Tags.ON_BEHALF) {
@@ -102,15 +99,17 @@ final class CommandReader {
         return switch (tag) {
             case Tags.AUTH_ENABLE -> new AuthChange.Enable();
             case Tags.AUTH_DISABLE -> new AuthChange.Disable();
-            case Tags.ADD_USER -> new AuthChange.AddUser(text(), text());
-            case Tags.DELETE_USER -> new AuthChange.DeleteUser(text());
-            case Tags.CHANGE_PASSWORD -> new AuthChange.ChangePassword(text(), text());
-            case Tags.GRANT_ROLE -> new AuthChange.GrantRole(text(), text());
-            case Tags.REVOKE_ROLE -> new AuthChange.RevokeRole(text(), text());
-            case Tags.ADD_ROLE -> new AuthChange.AddRole(text());
-            case Tags.DELETE_ROLE -> new AuthChange.DeleteRole(text());
-            case Tags.GRANT_PERMISSION -> new AuthChange.GrantPermission(text(), permission());
-            case Tags.REVOKE_PERMISSION -> new AuthChange.RevokePermission(text(), keyRange());
+            case Tags.ADD_USER -> new AuthChange.AddUser(input.text(), input.text());
+            case Tags.DELETE_USER -> new AuthChange.DeleteUser(input.text());
+            case Tags.CHANGE_PASSWORD -> new AuthChange.ChangePassword(input.text(), input.text());
+            case Tags.GRANT_ROLE -> new AuthChange.GrantRole(input.text(), input.text());
+            case Tags.REVOKE_ROLE -> new AuthChange.RevokeRole(input.text(), input.text());
+            case Tags.ADD_ROLE -> new AuthChange.AddRole(input.text());
+            case Tags.DELETE_ROLE -> new AuthChange.DeleteRole(input.text());
+            case Tags.GRANT_PERMISSION ->
+                    new AuthChange.GrantPermission(input.text(), permission());
+            case Tags.REVOKE_PERMISSION ->
+                    new AuthChange.RevokePermission(input.text(), keyRange());
             default -> throw Tags.unknown("command", tag);
         };
     }
@@ -165,7 +164,10 @@ final class CommandReader {
             throw new MalformedBytesException("transactions nested deeper than " + MAX_NESTING);
         }
         var txn =
-                new Transaction(list(this::compare), list(this::operation), list(this::operation));
+                new Transaction(
+                        input.list(this::compare),
+                        input.list(this::operation),
+                        input.list(this::operation));
         nesting--;
         return txn;
     }
@@ -188,11 +190,7 @@ final class CommandReader {
     }
 
     private PublishMember member() {
-        return new PublishMember(input.fixed64(), text(), list(this::text), list(this::text));
-    }
-
-    private String text() {
-        return input.sized().toUtf8();
+        return new PublishMember(input.fixed64(), input.text(), input.texts(), input.texts());
     }
 
     private KeyInterval keyRange() {
@@ -205,14 +203,5 @@ final class CommandReader {
             throw Tags.unknown("flags", flags);
         }
         return flags;
-    }
-
-    private <T> List<T> list(Supplier<T> element) {
-        int count = input.count();
-        List<T> elements = new ArrayList<>(Math.min(count, 1024));
-        for (int i = 0; i < count; i++) {
-            elements.add(element.get());
-        }
-        return elements;
     }
 }

@@ -90,15 +90,15 @@ record CommandWriter(ByteOutput output) {
             }
             case CallerCommand callerCommand -> {
                 output.octet(Tags.ON_BEHALF);
-                text(callerCommand.user());
+                output.text(callerCommand.user());
                 output.varint(callerCommand.authRevision());
                 command(callerCommand.command());
             }
             case Login login -> {
                 output.octet(Tags.LOGIN);
-                text(login.user());
+                output.text(login.user());
                 output.varint(login.authRevision());
-                text(login.tokenPrefix());
+                output.text(login.tokenPrefix());
             }
             case AuthChange change -> auth(change);
             case MemberChange change -> member(change);
@@ -137,16 +137,11 @@ record CommandWriter(ByteOutput output) {
         output.fixed64(change.id());
         switch (change) {
             case MemberChange.Add(long id, List<String> urls, boolean learner) -> {
-                texts(urls);
+                output.texts(urls);
                 output.flag(learner);
             }
-            case MemberChange.Update(long id, List<String> urls) -> texts(urls);
-            case MemberChange.Remove remove -> {
-                // Has no other fields.
-            }
-            case MemberChange.Promote promote -> {
-                // Has no other fields.
-            }
+            case MemberChange.Update(long id, List<String> urls) -> output.texts(urls);
+            case MemberChange.Remove _, MemberChange.Promote _ -> {}
         }
     }
 
@@ -179,12 +174,8 @@ record CommandWriter(ByteOutput output) {
     private void auth(int tag, String... texts) {
         output.octet(tag);
         for (String text : texts) {
-            text(text);
+            output.text(text);
         }
-    }
-
-    private void text(String text) {
-        output.sized(Bytes.utf8(text));
     }
 
     private void operation(TxnOperation operation) {
@@ -271,16 +262,9 @@ record CommandWriter(ByteOutput output) {
     private void member(PublishMember member) {
         output.octet(Tags.PUBLISH_MEMBER);
         output.fixed64(member.id());
-        output.sized(Bytes.utf8(member.name()));
-        texts(member.peerUrls());
-        texts(member.clientUrls());
-    }
-
-    private void texts(List<String> texts) {
-        output.varint(texts.size());
-        for (String text : texts) {
-            output.sized(Bytes.utf8(text));
-        }
+        output.text(member.name());
+        output.texts(member.peerUrls());
+        output.texts(member.clientUrls());
     }
 
     private void keyRange(KeyInterval range) {

@@ -12,6 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /// Writes one object of unknown size, and holds one part of it in memory. An object of a single
 /// part takes one request, and a larger one is a multipart upload. It appears only at [#complete].
@@ -59,13 +62,8 @@ final class S3Upload extends OutputStream {
 
     void complete() throws IOException {
         if (uploadId == null) {
-            calls.call(
-                    name,
-                    s3 ->
-                            s3.putObject(
-                                    request ->
-                                            request.bucket(bucket).key(key).contentMD5(part.md5()),
-                                    part.body()));
+            var put = PutObjectRequest.builder().bucket(bucket).key(key).contentMD5(part.md5());
+            calls.call(name, s3 -> s3.putObject(put.build(), part.body()));
             return;
         }
         uploadPart();
@@ -97,13 +95,8 @@ final class S3Upload extends OutputStream {
 
     private void uploadPart() throws IOException {
         if (uploadId == null) {
-            uploadId =
-                    calls.call(
-                                    name,
-                                    s3 ->
-                                            s3.createMultipartUpload(
-                                                    request -> request.bucket(bucket).key(key)))
-                            .uploadId();
+            var create = CreateMultipartUploadRequest.builder().bucket(bucket).key(key).build();
+            uploadId = calls.call(name, s3 -> s3.createMultipartUpload(create)).uploadId();
         }
         int number = uploaded.size() + 1;
         if (number > MAX_PARTS) {
@@ -111,19 +104,9 @@ final class S3Upload extends OutputStream {
                     "%s needs more than %d parts: raise part-mib in the archive's URL"
                             .formatted(name, MAX_PARTS));
         }
-        String tag =
-                calls.transfer(
-                                name,
-                                s3 ->
-                                        s3.uploadPart(
-                                                request ->
-                                                        request.bucket(bucket)
-                                                                .key(key)
-                                                                .uploadId(uploadId)
-                                                                .partNumber(number)
-                                                                .contentMD5(part.md5()),
-                                                part.body()))
-                        .eTag();
+        var request = UploadPartRequest.builder().bucket(bucket).key(key).uploadId(uploadId);
+        request.partNumber(number).contentMD5(part.md5());
+        String tag = calls.transfer(name, s3 -> s3.uploadPart(request.build(), part.body())).eTag();
         uploaded.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         part.reset();
     }

@@ -12,6 +12,11 @@ public record ClockRun(
     /// Smaller steps of the time are those of slow writes, and of clocks that differ a little.
     public static final long TOLERANCE_MILLIS = 10_000;
 
+    /// A run without entries, of a single reading of the clock.
+    public static ClockRun at(long index, long millis) {
+        return new ClockRun(index, index, millis, millis, false);
+    }
+
     public boolean contains(long millis) {
         return fromMillis <= millis && millis <= toMillis;
     }

@@ -49,7 +49,7 @@ public final class ClockRuns {
 
     /// The clock has shown `millis` while `index` was the last entry.
     public void addReading(long index, long millis) {
-        var next = new ClockRun(index, index, millis, millis, false);
+        var next = ClockRun.at(index, millis);
         if (runs.isEmpty()) {
             runs.add(next);
             return;

@@ -45,13 +45,8 @@ public record Head(
             return annex.clockRuns();
         }
         BaseName first = bases.getFirst();
-        return List.of(
-                new ClockRun(
-                        first.index(),
-                        end.index(),
-                        first.timeMillis(),
-                        Math.max(first.timeMillis(), completeMillis),
-                        false));
+        ClockRun start = ClockRun.at(first.index(), first.timeMillis());
+        return List.of(start.extendedTo(end.index(), completeMillis));
     }
 
     /// The age of one of the bases. Without an annex, it is computed from the writer's wall clock.

@@ -38,8 +38,7 @@ public final class PointInTimeRestore implements DataDirectoryBuilder.Source {
                         (each, revision) -> endsBefore(each, revision, directory),
                         log);
         timeline.headProblem()
-                .ifPresent(problem ->
-                        log.line("warning: " + problem + "; the end of the archive is unknown"));
+                .ifPresent(problem -> log.warn(problem + "; the end of the archive is unknown"));
 
         switch (point) {
             case RestorePoint.End _ ->
@@ -104,7 +103,7 @@ public final class PointInTimeRestore implements DataDirectoryBuilder.Source {
                                 .filter(gap -> gap.last() == same.get().index())
                                 .isPresent();
             } catch (BadPieceException bad) {
-                log.line("warning: " + bad.getMessage());
+                log.warn(String.valueOf(bad.getMessage()));
             }
         }
         try (ReplayedState state = newestOf(List.of(same.get()), directory)) {
@@ -160,7 +159,7 @@ public final class PointInTimeRestore implements DataDirectoryBuilder.Source {
                 if (i == bases.size() - 1) {
                     throw bad;
                 }
-                log.line("warning: " + bad.getMessage());
+                log.warn(String.valueOf(bad.getMessage()));
             }
         }
     }

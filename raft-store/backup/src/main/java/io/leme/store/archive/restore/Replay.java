@@ -87,7 +87,7 @@ final class Replay {
                 apply(name, state.next(name, segment.await()));
                 return !hasArrived();
             } catch (BadPieceException bad) {
-                damage.ifPresent(this::warn);
+                damage.ifPresent(log::warn);
                 damage = Optional.ofNullable(bad.getMessage());
             }
         }
@@ -104,7 +104,7 @@ final class Replay {
             throw new BadPieceException(
                     name.toString(), "cannot be applied: " + unknown.getMessage());
         }
-        damage.ifPresent(this::warn);
+        damage.ifPresent(log::warn);
         damage = Optional.empty();
         unusable.clear();
         log.progress(state.position());
@@ -124,10 +124,6 @@ final class Replay {
                 }
             }
         }
-    }
-
-    private void warn(String problem) {
-        log.line("warning: " + problem);
     }
 
     private boolean hasArrived() {
@@ -155,17 +151,15 @@ final class Replay {
             case RestorePoint.End _ -> obstacle().isEmpty();
             case RestorePoint.AtRevision _ -> hasArrived();
             case RestorePoint.AtTime(long millis) ->
-                    window.orElseThrow().complete()
-                            && (hasArrived()
-                                    || timeline.gapAfter(state.applied().index())
-                                            .filter(gap ->
-                                                    gap.first()
-                                                                    > window.orElseThrow()
-                                                                            .run()
-                                                                            .firstIndex()
-                                                            && millis <= gap.fromMillis())
-                                            .isPresent());
+                    window.orElseThrow().complete() && (hasArrived() || precedesNextGap(millis));
         };
+    }
+
+    private boolean precedesNextGap(long millis) {
+        long runStart = window.orElseThrow().run().firstIndex();
+        return timeline.gapAfter(state.applied().index())
+                .filter(gap -> gap.first() > runStart && millis <= gap.fromMillis())
+                .isPresent();
     }
 
     /// Why no further entry could be applied; empty at the end of the timeline.

@@ -36,6 +36,10 @@ public final class RestoreLog {
         lines.accept(text);
     }
 
+    void warn(String problem) {
+        line("warning: " + problem);
+    }
+
     void progress(StatePosition reached) {
         progress(() -> "replayed to " + moment(reached.revision(), reached.timeMillis()));
     }

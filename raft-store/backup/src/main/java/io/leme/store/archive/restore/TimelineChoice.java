@@ -21,7 +21,7 @@ record TimelineChoice(List<TimelineContents> all) {
         for (Timeline timeline : archive.timelines()) {
             TimelineContents contents = archive.contents(timeline);
             if (contents.bases().isEmpty()) {
-                log.line("warning: timeline " + timeline + " has no base");
+                log.warn("timeline " + timeline + " has no base");
             } else {
                 all.add(contents);
             }

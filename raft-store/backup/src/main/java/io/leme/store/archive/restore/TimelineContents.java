@@ -100,14 +100,7 @@ record TimelineContents(
     List<ClockRun> clockRuns() {
         BaseName first = bases.getFirst();
         return head.map(Head::clockRuns)
-                .orElse(
-                        List.of(
-                                new ClockRun(
-                                        first.index(),
-                                        first.index(),
-                                        first.timeMillis(),
-                                        first.timeMillis(),
-                                        false)));
+                .orElse(List.of(ClockRun.at(first.index(), first.timeMillis())));
     }
 
     /// Whether no base has left the retention yet, as far as the head tells.

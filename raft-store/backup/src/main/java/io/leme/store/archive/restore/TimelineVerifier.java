@@ -83,9 +83,9 @@ final class TimelineVerifier implements AutoCloseable {
         endSpan();
         checkHeads();
         if (stopped) {
-            problems.add(new Problem(Long.MAX_VALUE, "too many problems; the rest was not read"));
+            report(Long.MAX_VALUE, "too many problems; the rest was not read");
         } else if (timeline.bases().isEmpty()) {
-            problems.add(new Problem(Long.MAX_VALUE, timeline.timeline() + "/bases/ has no base"));
+            report(Long.MAX_VALUE, timeline.timeline() + "/bases/ has no base");
         } else {
             addMissingEntries();
         }
@@ -120,10 +120,9 @@ final class TimelineVerifier implements AutoCloseable {
         try {
             replay(name, pending.await());
         } catch (BadPieceException bad) {
-            problems.add(new Problem(name.last(), String.valueOf(bad.getMessage())));
+            report(name.last(), String.valueOf(bad.getMessage()));
         } catch (MalformedBytesException unknown) {
-            problems.add(
-                    new Problem(name.last(), name + " cannot be applied: " + unknown.getMessage()));
+            report(name.last(), name + " cannot be applied: " + unknown.getMessage());
         }
         return problems.size() < MAX_PROBLEMS;
     }
@@ -159,7 +158,7 @@ final class TimelineVerifier implements AutoCloseable {
         try {
             state = ReplayedState.unpack(archive.pieces(log), base, scratch, backends);
         } catch (BadPieceException bad) {
-            problems.add(new Problem(base.index(), String.valueOf(bad.getMessage())));
+            report(base.index(), String.valueOf(bad.getMessage()));
             return;
         }
         BaseName first = base;
@@ -177,11 +176,10 @@ final class TimelineVerifier implements AutoCloseable {
             comparedBases++;
             return true;
         }
-        problems.add(
-                new Problem(
-                        base.index(),
-                        "%s differs from the state that %s and the entries after it give"
-                                .formatted(base, replayed.latest())));
+        report(
+                base.index(),
+                "%s differs from the state that %s and the entries after it give"
+                        .formatted(base, replayed.latest()));
         return false;
     }
 
@@ -209,14 +207,14 @@ final class TimelineVerifier implements AutoCloseable {
 
     /// A leader writes its head before its first segment.
     private void checkHeads() throws IOException {
-        timeline.headProblem().ifPresent(text -> problems.add(new Problem(Long.MAX_VALUE, text)));
+        timeline.headProblem().ifPresent(text -> report(Long.MAX_VALUE, text));
         List<HeadName> heads = archive.heads(timeline.timeline());
         if (heads.isEmpty()) {
             return;
         }
         if (heads.getLast().term() < lastWriterTerm) {
             var lost = new HeadName(timeline.timeline(), lastWriterTerm);
-            problems.add(new Problem(Long.MAX_VALUE, lost + " is missing"));
+            report(Long.MAX_VALUE, lost + " is missing");
         }
         for (HeadName earlier : heads.subList(0, heads.size() - 1)) {
             try {
@@ -224,7 +222,7 @@ final class TimelineVerifier implements AutoCloseable {
             } catch (BadPieceException bad) {
                 // The leader deletes earlier heads.
                 if (archive.heads(timeline.timeline()).contains(earlier)) {
-                    problems.add(new Problem(Long.MAX_VALUE, String.valueOf(bad.getMessage())));
+                    report(Long.MAX_VALUE, String.valueOf(bad.getMessage()));
                 }
             }
         }
@@ -233,14 +231,15 @@ final class TimelineVerifier implements AutoCloseable {
     private void addMissingEntries() {
         for (Head.Gap gap : timeline.gaps()) {
             missing.remove(gap.first(), gap.last());
-            problems.add(new Problem(gap.last() - 1, timeline.timeline() + " has " + log.gap(gap)));
+            report(gap.last() - 1, timeline.timeline() + " has " + log.gap(gap));
         }
         missing.upTo(timeline.head().map(head -> head.end().index()).orElse(-1L))
                 .forEach((first, last) ->
-                        problems.add(
-                                new Problem(
-                                        last,
-                                        MissingEntries.text(timeline.timeline(), first, last))));
+                        report(last, MissingEntries.text(timeline.timeline(), first, last)));
+    }
+
+    private void report(long index, String text) {
+        problems.add(new Problem(index, text));
     }
 
     /// Leaves out the pieces that a running cluster has deleted meanwhile, as their retention

@@ -79,14 +79,14 @@ public final class EtcdExport {
         List<Row> rows =
                 List.of(
                         Row.of(EtcdDatabase.AUTH_ENABLED, enabled),
-                        Row.of(EtcdDatabase.AUTH_REVISION, fixed64(auth.revision())));
+                        Row.of(EtcdDatabase.AUTH_REVISION, Bytes.fixed64(auth.revision())));
         return rows::forEach;
     }
 
     /// A lease has id (1) and granted seconds (2).
     private static Row lease(Lease lease) {
         Bytes message = new Message().number(1, lease.id()).number(2, lease.ttlSeconds()).done();
-        return Row.of(fixed64(lease.id()), message);
+        return Row.of(Bytes.fixed64(lease.id()), message);
     }
 
     /// An alarm has member (1) and type (2), and is the key of its row.
@@ -130,12 +130,6 @@ public final class EtcdExport {
 
     private static <T> Rows sorted(Collection<T> all, Function<T, Row> toRow) {
         return all.stream().map(toRow).sorted(Comparator.comparing(Row::key)).toList()::forEach;
-    }
-
-    private static Bytes fixed64(long number) {
-        var bytes = new ArrayOutput(Long.BYTES);
-        bytes.fixed64(number);
-        return bytes.toBytes();
     }
 
     /// A protobuf message that is being written. As in proto3, zero and empty fields are left out.

@@ -27,7 +27,6 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Converts a database of etcd to a state of this store.
@@ -78,21 +77,18 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
                 Backend state = backends.open(directory)) {
             BoltFile database = BoltFile.map(file.path(), content, arena);
             long compactRevision = compactRevision(database.root());
-            copyLeases(database.root(), state);
+            write(state, rows -> copyLeases(database.root(), rows));
             long revision =
                     new KeyBucketImporter(state, compactRevision, maxFormat, Ticker.SYSTEM)
                             .copy(database.root());
-            copyAuth(database.root(), state);
+            AuthState auth = AuthBucketReader.read(database.root());
+            write(state, rows -> AuthTable.write(rows, AuthState.FRESH, auth));
             if (keepsAlarms) {
-                copyAlarms(database.root(), state);
+                write(state, rows -> copyAlarms(database.root(), rows));
             }
             Batch batch = state.newBatch();
-            StatePosition fresh = StatePosition.FRESH;
-            new StatePosition(
-                            fresh.appliedIndex(),
-                            fresh.appliedTerm(),
-                            Math.max(revision, compactRevision),
-                            compactRevision)
+            StatePosition.FRESH
+                    .withRevisions(Math.max(revision, compactRevision), compactRevision)
                     .writeTo(batch);
             state.write(batch);
             state.flush();
@@ -100,6 +96,18 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
             throw new BadSnapshotException(
                     "the database is damaged: a row can't be read: " + unreadable.getMessage());
         }
+    }
+
+    private interface Changes {
+        void addTo(IndexedBatch rows) throws IOException;
+    }
+
+    private static void write(Backend state, Changes changes) throws IOException {
+        Batch batch = state.newBatch();
+        var rows = new IndexedBatch(state, batch);
+        changes.addTo(rows);
+        rows.seal();
+        state.write(batch);
     }
 
     /// The compact revision. It includes a compaction that was only scheduled, because etcd
@@ -117,31 +125,20 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
 
     /// Copies the leases. A lease is a protobuf message with id (1), granted seconds (2) and, if
     /// etcd checkpoints leases, remaining seconds (3).
-    private static void copyLeases(Bucket root, Backend state) throws IOException {
-        Optional<Bucket> bucket = root.bucket(EtcdDatabase.LEASES);
-        if (bucket.isEmpty()) {
-            return;
-        }
-        Batch batch = state.newBatch();
-        var rows = new IndexedBatch(state, batch);
+    private static void copyLeases(Bucket root, IndexedBatch rows) throws IOException {
         var leases = new LeaseTable(rows);
-        bucket.get()
-                .forEach((key, row) -> {
-                    var fields = ProtobufFields.of(row);
-                    leases.grant(
-                            new Lease(
-                                    new ByteInput(key).fixed64(),
-                                    fields.number(LEASE_TTL),
-                                    fields.number(LEASE_REMAINING)));
-                });
-        rows.seal();
-        state.write(batch);
+        EtcdDatabase.forEach(
+                root, EtcdDatabase.LEASES, (key, row) -> leases.grant(lease(key, row)));
+    }
+
+    private static Lease lease(Bytes key, Bytes row) throws IOException {
+        var fields = ProtobufFields.of(row);
+        long id = new ByteInput(key).fixed64();
+        return new Lease(id, fields.number(LEASE_TTL), fields.number(LEASE_REMAINING));
     }
 
     /// Copies the alarms. The key of a row is a protobuf message with member (1) and type (2).
-    private static void copyAlarms(Bucket root, Backend state) throws IOException {
-        Batch batch = state.newBatch();
-        var rows = new IndexedBatch(state, batch);
+    private static void copyAlarms(Bucket root, IndexedBatch rows) throws IOException {
         for (Bytes key : EtcdDatabase.rows(root, EtcdDatabase.ALARMS).keySet()) {
             var alarm = ProtobufFields.of(key);
             for (Alarm.Kind kind : Alarm.Kind.values()) {
@@ -151,15 +148,5 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
                 }
             }
         }
-        rows.seal();
-        state.write(batch);
-    }
-
-    private static void copyAuth(Bucket root, Backend state) throws IOException {
-        Batch batch = state.newBatch();
-        var rows = new IndexedBatch(state, batch);
-        AuthTable.write(rows, AuthState.FRESH, AuthBucketReader.read(root));
-        rows.seal();
-        state.write(batch);
     }
 }

@@ -34,25 +34,15 @@ public final class StateHashCalculator {
         number(position.compactRevision());
         add(Table.LIVE, Bytes.EMPTY, this::live);
         past();
-        revisions();
-        all(Table.LEASES);
-        all(Table.LEASE_KEYS);
+        Bytes firstEvent = EventRow.firstOf(Math.max(0, position.compactRevision()));
+        add(Table.REVISIONS, firstEvent, this::event);
+        add(Table.LEASES, Bytes.EMPTY, (_, row) -> row);
+        add(Table.LEASE_KEYS, Bytes.EMPTY, (_, row) -> row);
         return new StateHash(
                 position.appliedIndex(),
                 position.revision(),
                 position.compactRevision(),
                 ByteBuffer.wrap(digest.digest()).getLong());
-    }
-
-    private void all(Table table) {
-        add(table, Bytes.EMPTY, (_, row) -> row);
-    }
-
-    private void revisions() {
-        add(
-                Table.REVISIONS,
-                EventRow.firstOf(Math.max(0, position.compactRevision())),
-                this::event);
     }
 
     private ByteBuffer live(Bytes key, ByteBuffer row) {

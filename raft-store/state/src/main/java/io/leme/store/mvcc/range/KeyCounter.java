@@ -1,7 +1,6 @@
 package io.leme.store.mvcc.range;
 
 import io.leme.store.base.ArrayOutput;
-import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.IndexedBatch;
@@ -26,19 +25,16 @@ public final class KeyCounter {
 
     private static final Bytes PREFIX = Bytes.utf8("keys/");
 
-    /// The upper bound of all such keys: "0" follows "/" in ASCII.
-    private static final Bytes AFTER = Bytes.utf8("keys0");
-
     private final int maxKeys;
     private Bytes[] firstKeys;
     private BucketCounts counts;
 
     private final Set<Bytes> changed = new HashSet<>();
 
-    private KeyCounter(int maxKeys, Bytes[] firstKeys, int[] counts) {
+    private KeyCounter(int maxKeys, List<Bytes> firstKeys, List<Integer> counts) {
         this.maxKeys = maxKeys;
-        this.firstKeys = firstKeys;
-        this.counts = BucketCounts.of(counts);
+        this.firstKeys = array(firstKeys);
+        this.counts = BucketCounts.of(counts.stream().mapToInt(Integer::intValue).toArray());
     }
 
     /// Reads the counts from `rows`. If there are none, counts all keys once.
@@ -49,16 +45,15 @@ public final class KeyCounter {
     static KeyCounter of(Reader rows, int maxKeys) {
         List<Bytes> firstKeys = new ArrayList<>();
         List<Integer> counts = new ArrayList<>();
-        try (Cursor buckets = rows.cursor(Table.META, PREFIX, AFTER)) {
-            while (buckets.next()) {
-                byte[] row = buckets.key().unsafeArray();
-                firstKeys.add(Bytes.wrap(Arrays.copyOfRange(row, PREFIX.length(), row.length)));
-                counts.add((int) new ByteInput(buckets.value()).varint());
-            }
-        }
+        rows.forEachMeta(
+                PREFIX,
+                (key, row) -> {
+                    firstKeys.add(key.rest());
+                    counts.add((int) row.varint());
+                });
         return firstKeys.isEmpty()
                 ? counted(rows, maxKeys)
-                : new KeyCounter(maxKeys, array(firstKeys), ints(counts));
+                : new KeyCounter(maxKeys, firstKeys, counts);
     }
 
     private static KeyCounter counted(Reader rows, int maxKeys) {
@@ -76,7 +71,7 @@ public final class KeyCounter {
             }
         }
         counts.add(count);
-        KeyCounter counter = new KeyCounter(maxKeys, array(firstKeys), ints(counts));
+        KeyCounter counter = new KeyCounter(maxKeys, firstKeys, counts);
         counter.changed.addAll(firstKeys);
         return counter;
     }
@@ -175,9 +170,5 @@ public final class KeyCounter {
 
     private static Bytes[] array(List<Bytes> list) {
         return list.toArray(new Bytes[0]);
-    }
-
-    private static int[] ints(List<Integer> list) {
-        return list.stream().mapToInt(Integer::intValue).toArray();
     }
 }

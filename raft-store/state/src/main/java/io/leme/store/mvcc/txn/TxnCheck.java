@@ -60,8 +60,7 @@ public final class TxnCheck {
             switch (operation) {
                 case Range range -> revisions.requireReadableInTxn(range.revision());
                 case Transaction inner -> checkRanges(path.nested().get(nested++), revisions);
-                case Put put -> {}
-                case DeleteRange delete -> {}
+                case Put _, DeleteRange _ -> {}
             }
         }
     }

@@ -178,7 +178,7 @@ public final class MemTableBackend implements Backend {
         try {
             requireOpen();
             latest.retain();
-            return new MemTableSnapshot(latest, latest.active().rowCount());
+            return latest.snapshot();
         } finally {
             lock.unlock();
         }

@@ -2,9 +2,11 @@ package io.leme.store.storage.memtable;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -68,21 +70,9 @@ final class SuperVersion {
         }
     }
 
-    /// Reads a row as of the time when the active memtable had `rowCount` rows.
-    @Nullable Bytes get(Table table, Bytes key, int rowCount) {
-        return get(table, key, rowCount, engineSnapshot::get);
-    }
-
-    /// Reads a row in the same way, as [Snapshot#getToReplace] does.
-    @Nullable Bytes getToReplace(Table table, Bytes key, int rowCount) {
-        return get(table, key, rowCount, engineSnapshot::getToReplace);
-    }
-
-    /// Reads a row in the same way, without waiting for the disk.
-    ///
-    /// @throws NotInMemoryException when the row may have to be read from disk
-    @Nullable Bytes getInMemory(Table table, Bytes key, int rowCount) {
-        return get(table, key, rowCount, this::readEngineInMemory);
+    /// A snapshot of the rows published so far. It takes over one reference of the caller.
+    Snapshot snapshot() {
+        return new MemTableSnapshot(active.rowCount());
     }
 
     private @Nullable Bytes readEngineInMemory(Table table, Bytes key) {
@@ -99,7 +89,8 @@ final class SuperVersion {
         return cached.row();
     }
 
-    private @Nullable Bytes get(
+    /// Reads a row as of the time when the active memtable had `rowCount` rows.
+    private @Nullable Bytes read(
             Table table,
             Bytes key,
             int rowCount,
@@ -128,21 +119,83 @@ final class SuperVersion {
         return overlay(engineSnapshot.cursor(table, from, until), span, rowCount);
     }
 
-    Cursor scan(Table table, Bytes from, @Nullable Bytes until, int rowCount) {
-        var span = new MemTableCursor.Span(table, from, until, false);
-        return overlay(engineSnapshot.scan(table, from, until), span, rowCount);
-    }
-
-    Cursor reverseCursor(Table table, Bytes from, Bytes until, int rowCount) {
-        var span = new MemTableCursor.Span(table, from, until, true);
-        return overlay(engineSnapshot.reverseCursor(table, from, until), span, rowCount);
-    }
-
     private Cursor overlay(Cursor engine, MemTableCursor.Span span, int rowCount) {
         Cursor below =
                 immutable == null
                         ? engine
                         : MemTableCursor.over(engine, immutable, immutable.rowCount(), span);
         return MemTableCursor.over(below, active, rowCount, span);
+    }
+
+    private final class MemTableSnapshot implements Snapshot {
+        private final int rowCount;
+        private final AtomicBoolean closed = new AtomicBoolean();
+
+        MemTableSnapshot(int rowCount) {
+            this.rowCount = rowCount;
+        }
+
+        @Override
+        public @Nullable Bytes get(Table table, Bytes key) {
+            requireOpen();
+            return read(table, key, rowCount, engineSnapshot::get);
+        }
+
+        @Override
+        public @Nullable Bytes getToReplace(Table table, Bytes key) {
+            requireOpen();
+            return read(table, key, rowCount, engineSnapshot::getToReplace);
+        }
+
+        @Override
+        public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
+            requireOpen();
+            return SuperVersion.this.cursor(table, from, until, rowCount);
+        }
+
+        @Override
+        public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
+            requireOpen();
+            var span = new MemTableCursor.Span(table, from, until, false);
+            return overlay(engineSnapshot.scan(table, from, until), span, rowCount);
+        }
+
+        @Override
+        public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+            requireOpen();
+            var span = new MemTableCursor.Span(table, from, until, true);
+            return overlay(engineSnapshot.reverseCursor(table, from, until), span, rowCount);
+        }
+
+        @Override
+        public Reader inMemory() {
+            return new InMemory();
+        }
+
+        private void requireOpen() {
+            if (closed.get()) {
+                throw new IllegalStateException("snapshot is closed");
+            }
+        }
+
+        @Override
+        public void close() {
+            if (closed.compareAndSet(false, true)) {
+                release();
+            }
+        }
+
+        private final class InMemory implements Reader {
+            @Override
+            public @Nullable Bytes get(Table table, Bytes key) {
+                requireOpen();
+                return read(table, key, rowCount, SuperVersion.this::readEngineInMemory);
+            }
+
+            @Override
+            public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
+                throw new UnsupportedOperationException("a cursor may have to wait for the disk");
+            }
+        }
     }
 }

@@ -37,6 +37,7 @@ import org.rocksdb.WriteOptions;
 /// Batches of one thread are written in order; RocksDB orders those of several threads.
 public final class RocksBackend implements Backend {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
+    private static final String MEMTABLE_SIZE = "rocksdb.cur-size-all-mem-tables";
 
     private final Ticker ticker;
     private final RocksOptions options;
@@ -265,37 +266,27 @@ public final class RocksBackend implements Backend {
 
     @Override
     public long sizeBytes() {
-        closeGuard.enter();
-        try {
-            return database.getAggregatedLongProperty("rocksdb.total-sst-files-size")
-                    + database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
-        } catch (RocksDBException e) {
-            throw new StorageException("cannot measure", e);
-        } finally {
-            closeGuard.leave();
-        }
+        return sumOf("rocksdb.total-sst-files-size", MEMTABLE_SIZE);
     }
 
     @Override
     public long liveBytes() {
-        closeGuard.enter();
-        try {
-            long live =
-                    database.getAggregatedLongProperty("rocksdb.estimate-live-data-size")
-                            + database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
-            return Math.min(live, sizeBytes());
-        } catch (RocksDBException e) {
-            throw new StorageException("cannot measure", e);
-        } finally {
-            closeGuard.leave();
-        }
+        return Math.min(sumOf("rocksdb.estimate-live-data-size", MEMTABLE_SIZE), sizeBytes());
     }
 
     @Override
     public long unflushedBytes() {
+        return sumOf(MEMTABLE_SIZE);
+    }
+
+    private long sumOf(String... properties) {
         closeGuard.enter();
         try {
-            return database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
+            long sum = 0;
+            for (String property : properties) {
+                sum += database.getAggregatedLongProperty(property);
+            }
+            return sum;
         } catch (RocksDBException e) {
             throw new StorageException("cannot measure", e);
         } finally {

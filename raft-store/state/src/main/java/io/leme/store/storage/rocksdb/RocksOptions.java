@@ -102,7 +102,9 @@ final class RocksOptions implements AutoCloseable {
         memtables = new WriteBufferManager(settings.memtableBytes(), cache);
         bloom = new BloomFilter(BLOOM_BITS_PER_KEY);
         database = database(settings);
-        leveled = family(settings).setLevel0FileNumCompactionTrigger(COMPACTION_FILES);
+        leveled =
+                family(settings, BLOCK_BYTES, Map.of())
+                        .setLevel0FileNumCompactionTrigger(COMPACTION_FILES);
         universalOptions = new CompactionOptionsUniversal().setAllowTrivialMove(true);
         events = history(settings, EVENT_BLOCK_BYTES);
         past = history(settings, BLOCK_BYTES);
@@ -153,10 +155,6 @@ final class RocksOptions implements AutoCloseable {
                         BLOCK_BYTES,
                         Map.of("bottommost_file_compaction_delay", BOTTOM_DELAY_SECONDS))
                 .setWriteBufferSize(settings.memtableBytes() / 4);
-    }
-
-    private ColumnFamilyOptions family(RocksSettings settings) {
-        return family(settings, BLOCK_BYTES, Map.of());
     }
 
     /// @param named options for which RocksDB's Java API has no method
