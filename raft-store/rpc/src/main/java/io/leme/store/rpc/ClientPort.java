@@ -32,6 +32,7 @@ import io.leme.store.service.maintenance.MaintenanceOperations;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
+import io.leme.store.telemetry.Metrics;
 import io.leme.store.watch.WatchHub;
 import java.net.URI;
 import java.time.Duration;
@@ -106,16 +107,13 @@ public final class ClientPort implements AutoCloseable {
         definitions = grpc.withRecipes(basic, loopbacks.getFirst());
         CallMetrics metrics = grpc.metrics(definitions);
         traffic = metrics.traffic(environment.metrics());
-        commonInterceptors = grpc.interceptors(definitions, metrics);
-        environment
-                .metrics()
-                .usage("leme_store_connections", "Connections of clients.", clients::connections);
-        environment
-                .metrics()
-                .usage(
-                        "leme_store_stream_bytes",
-                        "Bytes that open calls and their headers take.",
-                        clients::streamBytes);
+        commonInterceptors = grpc.interceptors(metrics);
+        Metrics registry = environment.metrics();
+        registry.usage("leme_store_connections", "Connections of clients.", clients::connections);
+        registry.usage(
+                "leme_store_stream_bytes",
+                "Bytes that open calls and their headers take.",
+                clients::streamBytes);
         grpc.register(listeners.loops());
         environment.answers().addEventLoops(listeners.loops());
     }

@@ -7,7 +7,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.leme.common.top.TrafficMeter;
 import io.leme.store.base.BytePool;
@@ -38,7 +37,6 @@ import io.leme.store.rpc.service.AuthService;
 import io.leme.store.rpc.service.ClusterService;
 import io.leme.store.rpc.service.LeaseService;
 import io.leme.store.rpc.service.MaintenanceService;
-import io.leme.store.rpc.telemetry.CallLatencyMetrics;
 import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.rpc.telemetry.SlowCallLog;
@@ -242,12 +240,14 @@ final class GrpcServices {
     CallMetrics metrics(List<ServerServiceDefinition> definitions) {
         return new CallMetrics(
                 environment.metrics(),
-                descriptors(definitions),
+                definitions.stream().map(ServerServiceDefinition::getServiceDescriptor).toList(),
                 SlowCallLog.logged(
                         environment.ticker(),
                         settings.member().connections().slowCall(),
                         current,
-                        environment.leadership()));
+                        environment.leadership()),
+                settings.member().telemetry().measuresCalls(),
+                environment.ticker());
     }
 
     /// The services for clients in this JVM, which have the identity `commonName`.
@@ -290,28 +290,18 @@ final class GrpcServices {
 
     /// The interceptors that all calls pass before [#authorization], in gRPC's order: the last one
     /// runs first.
-    List<ServerInterceptor> interceptors(
-            List<ServerServiceDefinition> definitions, CallMetrics metrics) {
+    List<ServerInterceptor> interceptors(CallMetrics metrics) {
         List<ServerInterceptor> all = new ArrayList<>();
         all.add(new LearnerInterceptor(services.members()));
         all.add(new RequireLeaderInterceptor(environment.leadership()));
         all.add(traffic);
         all.add(metrics);
-        if (settings.member().telemetry().measuresCalls()) {
-            all.add(
-                    new CallLatencyMetrics(
-                            environment.metrics(), descriptors(definitions), environment.ticker()));
-        }
         environment
                 .traces()
                 .map(traces -> new TracingInterceptor(traces, current, environment.ticker()))
                 .ifPresent(all::add);
         all.add(new MessageStreamInterceptor());
         return all;
-    }
-
-    private static List<ServiceDescriptor> descriptors(List<ServerServiceDefinition> definitions) {
-        return definitions.stream().map(ServerServiceDefinition::getServiceDescriptor).toList();
     }
 
     private BindableService top(ResponseHeaderFactory headers) {

@@ -35,7 +35,8 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     private final RequestJoiner joiner;
     private final StreamAdmission openStreams;
 
-    private Http2FrameRouter(
+    /// @param streams is notified before and after gRPC starts a call
+    Http2FrameRouter(
             GrpcHttp2ConnectionHandler handler,
             Http2RequestHandler requests,
             MessageStreamFactory streams,
@@ -52,24 +53,17 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         this.openStreams = openStreams;
     }
 
-    /// @param streams is notified before and after gRPC starts a call
-    static void install(
-            GrpcHttp2ConnectionHandler handler,
-            Http2RequestHandler requests,
-            MessageStreamFactory streams,
-            UnaryFastPath unary,
-            InboundMemory memory,
-            StreamAdmission openStreams) {
-        var router = new Http2FrameRouter(handler, requests, streams, unary, memory, openStreams);
-        handler.decoder().frameListener(router);
+    /// Takes the place of gRPC as the listener of the connection.
+    void install() {
+        handler.decoder().frameListener(this);
         handler.connection()
                 .addListener(
                         new Http2ConnectionAdapter() {
                             @Override
                             public void onStreamClosed(Http2Stream stream) {
                                 unary.closed(stream);
-                                router.admission.closed(stream);
-                                router.joiner.closed(stream);
+                                admission.closed(stream);
+                                joiner.closed(stream);
                                 openStreams.closed(stream);
                                 var _ = requests.cancel(stream.id());
                             }
@@ -141,7 +135,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         if (!joiner.holdsFrames(stream) && unary.tryStart(stream, data, endOfStream)) {
             return bytes + padding;
         }
-        return requests.receive(context, stream, data, endOfStream)
+        return requests.receive(stream, data, endOfStream)
                 ? bytes + padding
                 : admission.receive(context, stream, data, padding, endOfStream);
     }

@@ -1,5 +1,7 @@
 package io.leme.store.rpc;
 
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
@@ -8,6 +10,7 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.SocketUrl;
+import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.tls.RestrictedTrustManager;
 import io.leme.wire.rpc.AuthGrpc;
@@ -61,11 +64,9 @@ final class MemberConnection implements AutoCloseable {
         for (SnapshotDownload.Member member : members) {
             var connection = new MemberConnection(member);
             try {
+                connection.logIn();
                 var _ =
-                        LeaseGrpc.newBlockingStub(connection.channel)
-                                .withInterceptors(
-                                        MetadataUtils.newAttachHeadersInterceptor(
-                                                connection.logIn()))
+                        LeaseGrpc.newBlockingStub(connection.channel())
                                 .withDeadlineAfter(
                                         members.size() == 1 ? CALL_TIMEOUT : LOGIN_TIMEOUT)
                                 .leaseTimeToLive(LeaseTimeToLiveRequest.getDefaultInstance());
@@ -82,20 +83,18 @@ final class MemberConnection implements AutoCloseable {
         return member;
     }
 
-    /// The headers of the last [#logIn].
-    Metadata headers() {
-        return headers;
-    }
-
-    ManagedChannel channel() {
-        return channel;
+    /// Its calls have the headers of the last [#logIn].
+    Channel channel() {
+        return ClientInterceptors.intercept(
+                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     IOException failure(StatusRuntimeException refused) {
         return new IOException(member.endpoint() + ": " + refused.getMessage(), refused);
     }
 
-    /// Returns the headers for calls: a new token, if there is an account.
+    /// Gets a new token, if there is an account. Returns the headers of further calls, to which the
+    /// caller may add.
     Metadata logIn() {
         headers = new Metadata();
         member.account()
@@ -117,8 +116,7 @@ final class MemberConnection implements AutoCloseable {
                             .authenticate(request.build())
                             .getToken());
         } catch (StatusRuntimeException refused) {
-            if ("etcdserver: authentication is not enabled"
-                    .equals(refused.getStatus().getDescription())) {
+            if (StoreError.AUTH_NOT_ENABLED.text().equals(refused.getStatus().getDescription())) {
                 return Optional.empty();
             }
             throw refused;

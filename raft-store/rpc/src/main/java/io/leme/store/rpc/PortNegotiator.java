@@ -88,7 +88,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
     private ChannelHandler firstHandler(GrpcHttp2ConnectionHandler grpc) {
         return schemes.plaintext()
-                ? new HttpVersionDetector(this, grpc, schemes.tls())
+                ? new HttpVersionDetector(grpc)
                 : new TlsHandshakeHandler(this, schemes.tls().orElseThrow(), grpc);
     }
 
@@ -117,13 +117,14 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         FrameCoalescer frames = new FrameCoalescer();
         InboundMemory memory = new InboundMemory(limits);
         ConnectionAccount account = channel.attr(ACCOUNT).get();
-        Http2FrameRouter.install(
-                grpc,
-                new Http2RequestHandler(grpc, endpoints, memory),
-                streams,
-                new UnaryFastPath(grpc, frames, unary, attributes),
-                memory,
-                new StreamAdmission(grpc.connection(), account));
+        new Http2FrameRouter(
+                        grpc,
+                        new Http2RequestHandler(grpc, endpoints, memory),
+                        streams,
+                        new UnaryFastPath(grpc, frames, unary, attributes),
+                        memory,
+                        new StreamAdmission(grpc.connection(), account))
+                .install();
         channel.pipeline().addAfter(current.name(), null, grpc);
         channel.pipeline().addAfter(current.name(), null, frames);
         channel.pipeline().addAfter(current.name(), null, new HeaderAdmission(account));
@@ -145,40 +146,34 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
     /// Detects whether a plaintext connection speaks HTTP/2 or HTTP/1.1, by the connection preface
     /// of HTTP/2. On a socket that also takes TLS it first detects a handshake.
-    private static final class HttpVersionDetector extends ByteToMessageDecoder {
+    private final class HttpVersionDetector extends ByteToMessageDecoder {
         private static final byte[] PREFACE = "PRI * HTTP/2".getBytes(StandardCharsets.US_ASCII);
         private static final byte TLS_HANDSHAKE = 22;
 
-        private final PortNegotiator negotiator;
         private final GrpcHttp2ConnectionHandler grpc;
-        private final Optional<SslContext> tls;
 
-        HttpVersionDetector(
-                PortNegotiator negotiator,
-                GrpcHttp2ConnectionHandler grpc,
-                Optional<SslContext> tls) {
-            this.negotiator = negotiator;
+        HttpVersionDetector(GrpcHttp2ConnectionHandler grpc) {
             this.grpc = grpc;
-            this.tls = tls;
         }
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf input, List<Object> output) {
+            Optional<SslContext> tls = schemes.tls();
             if (tls.isPresent() && input.getByte(input.readerIndex()) == TLS_HANDSHAKE) {
-                var handshake = new TlsHandshakeHandler(negotiator, tls.get(), grpc);
+                var handshake = new TlsHandshakeHandler(PortNegotiator.this, tls.get(), grpc);
                 context.pipeline().addAfter(context.name(), null, handshake).remove(this);
                 return;
             }
             int available = Math.min(PREFACE.length, input.readableBytes());
             for (int i = 0; i < available; i++) {
                 if (input.getByte(input.readerIndex() + i) != PREFACE[i]) {
-                    negotiator.startHttp(context, grpc);
+                    startHttp(context, grpc);
                     context.pipeline().remove(this);
                     return;
                 }
             }
             if (available == PREFACE.length) {
-                negotiator.startGrpc(context, grpc, null);
+                startGrpc(context, grpc, null);
                 context.pipeline().remove(this);
             }
         }

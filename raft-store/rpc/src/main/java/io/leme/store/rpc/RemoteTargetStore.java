@@ -4,12 +4,10 @@ import static io.leme.store.rpc.convert.ResponseConverter.byteString;
 
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
-import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.grpc.stub.MetadataUtils;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.VersionedKeyValue;
@@ -77,12 +75,9 @@ public final class RemoteTargetStore implements TargetStore, AutoCloseable {
 
     @Override
     public boolean hasLease(long id) throws IOException {
+        var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
         try {
-            return call(
-                                    LeaseGrpc.getLeaseTimeToLiveMethod(),
-                                    LeaseTimeToLiveRequest.newBuilder().setID(id).build())
-                            .getTTL()
-                    >= 0;
+            return call(LeaseGrpc.getLeaseTimeToLiveMethod(), request).getTTL() >= 0;
         } catch (StatusRuntimeException refused) {
             throw connection.failure(refused);
         }
@@ -179,9 +174,7 @@ public final class RemoteTargetStore implements TargetStore, AutoCloseable {
 
     private <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
         return ClientCalls.blockingUnaryCall(
-                ClientInterceptors.intercept(
-                        connection.channel(),
-                        MetadataUtils.newAttachHeadersInterceptor(connection.headers())),
+                connection.channel(),
                 method,
                 CallOptions.DEFAULT
                         .withDeadlineAfter(MemberConnection.CALL_TIMEOUT)

@@ -1,8 +1,6 @@
 package io.leme.store.rpc;
 
-import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.MetadataUtils;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.rpc.service.SnapshotFormatHeader;
@@ -68,11 +66,9 @@ public final class SnapshotDownload {
                                 StandardOpenOption.TRUNCATE_EXISTING,
                                 StandardOpenOption.WRITE);
                 OutputStream stream = Channels.newOutputStream(target)) {
-            Metadata headers = connection.logIn();
-            SnapshotFormatHeader.askForArchive(headers);
+            SnapshotFormatHeader.askForArchive(connection.logIn());
             Iterator<SnapshotResponse> pieces =
                     MaintenanceGrpc.newBlockingStub(connection.channel())
-                            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                             .snapshot(SnapshotRequest.getDefaultInstance());
             while (pieces.hasNext()) {
                 pieces.next().getBlob().writeTo(stream);

@@ -17,7 +17,6 @@ import io.leme.store.mvcc.ReadViewSource;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -151,7 +150,8 @@ public final class LeaseOperations {
         CompletableFuture<LeaseState> state =
                 leadership.isLeader()
                         ? timeToLiveHere(id)
-                        : leader.ask(TIME_TO_LIVE, bytes(id)).thenApply(LeaseOperations::state);
+                        : leader.ask(TIME_TO_LIVE, PeerCalls.payload(id))
+                                .thenApply(LeaseOperations::state);
         if (!withKeys) {
             return state;
         }
@@ -179,15 +179,13 @@ public final class LeaseOperations {
         return readIndex
                 .confirmLeadership()
                 .thenCompose(confirmed -> applied)
-                .thenApply(current -> {
-                    Optional<LeaseClock.TimeToLive> known = clock.timeToLive(id);
-                    return known.map(ttl ->
-                                    new LeaseState(
-                                            ttl.grantedSeconds(),
-                                            ttl.remainingSeconds(),
-                                            List.of()))
-                            .orElse(new LeaseState(0, -1, List.of()));
-                });
+                .thenApply(current -> stateOnClock(id));
+    }
+
+    private LeaseState stateOnClock(long id) {
+        return clock.timeToLive(id)
+                .map(ttl -> new LeaseState(ttl.grantedSeconds(), ttl.remainingSeconds(), List.of()))
+                .orElse(new LeaseState(0, -1, List.of()));
     }
 
     private LeaseState withKeys(long id, LeaseState state, Caller caller) {
@@ -201,15 +199,8 @@ public final class LeaseOperations {
         return ByteBuffer.wrap(payload).getLong();
     }
 
-    private static byte[] bytes(long number) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
-    }
-
     private static byte[] bytes(LeaseState state) {
-        return ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(state.grantedSeconds)
-                .putLong(state.remainingSeconds)
-                .array();
+        return PeerCalls.payload(state.grantedSeconds, state.remainingSeconds);
     }
 
     private static LeaseState state(byte[] payload) {

@@ -2,6 +2,7 @@ package io.leme.store.service;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -73,12 +74,11 @@ final class LeaseRenewalBatcher {
         this.leader = leader;
         this.readIndex = readIndex;
         this.clock = clock;
-        leader.peers()
-                .serve(RENEW, ids -> renewHere(numbers(ids)).thenApply(LeaseRenewalBatcher::bytes));
+        leader.peers().serve(RENEW, ids -> renewHere(numbers(ids)).thenApply(PeerCalls::payload));
         leader.peers()
                 .serve(
                         RENEW_WHEN_APPLIED,
-                        id -> renewWhenAppliedHere(numbers(id)[0]).thenApply(ttl -> bytes(ttl)));
+                        id -> renewWhenAppliedHere(numbers(id)[0]).thenApply(PeerCalls::payload));
     }
 
     /// The number of renewals by this member as the leader.
@@ -171,7 +171,8 @@ final class LeaseRenewalBatcher {
     private CompletableFuture<long[]> ask(long[] ids) {
         return leader.leadership().isLeader()
                 ? renewHere(ids)
-                : leader.ask(RENEW, bytes(ids)).thenApply(answer -> ttls(answer, ids.length));
+                : leader.ask(RENEW, PeerCalls.payload(ids))
+                        .thenApply(answer -> ttls(answer, ids.length));
     }
 
     private void complete(
@@ -220,7 +221,7 @@ final class LeaseRenewalBatcher {
         CompletableFuture<Long> end =
                 leader.leadership().isLeader()
                         ? renewWhenAppliedHere(renewal.id)
-                        : leader.ask(RENEW_WHEN_APPLIED, bytes(renewal.id))
+                        : leader.ask(RENEW_WHEN_APPLIED, PeerCalls.payload(renewal.id))
                                 .thenApply(answer -> ttls(answer, 1)[0]);
         var _ =
                 end.whenComplete((ttl, failure) -> {
@@ -284,12 +285,6 @@ final class LeaseRenewalBatcher {
                     "the leader answered %d of %d renewals".formatted(ttls.length, count));
         }
         return ttls;
-    }
-
-    private static byte[] bytes(long... numbers) {
-        ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES * numbers.length);
-        buffer.asLongBuffer().put(numbers);
-        return buffer.array();
     }
 
     private static long[] numbers(byte[] bytes) {

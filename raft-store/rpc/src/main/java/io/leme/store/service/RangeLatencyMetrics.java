@@ -1,7 +1,9 @@
 package io.leme.store.service;
 
 import io.leme.store.base.Histogram;
+import io.leme.store.telemetry.Labels;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Measures how long ranges take to read, without the time in the queue. Threads: any.
@@ -23,14 +25,9 @@ public final class RangeLatencyMetrics {
         }
     }
 
-    /// Successful reads, in seconds.
-    public Histogram done() {
-        return done;
-    }
-
-    /// Failed reads, in seconds.
-    public Histogram failed() {
-        return failed;
+    /// The durations of successful and of failed reads.
+    public Map<Labels, Histogram> seconds() {
+        return Map.of(Labels.of("success", "true"), done, Labels.of("success", "false"), failed);
     }
 
     /// The number of reads that took longer than 100 ms.

@@ -3,6 +3,7 @@ package io.leme.store.service;
 import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
+import io.leme.store.auth.JwtTokenProvider;
 import io.leme.store.auth.Passwords;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Login;
@@ -41,14 +42,7 @@ public final class UsersAndRoles {
             Passwords passwords,
             RandomGenerator random,
             BoundedExecutor hashing,
-            Optional<Issuer> issuer) {}
-
-    /// Issues tokens that no member has to keep.
-    @FunctionalInterface
-    public interface Issuer {
-        /// @param authRevision the revision of users and roles at which the password was valid
-        String issue(String user, long authRevision);
-    }
+            Optional<JwtTokenProvider> issuer) {}
 
     /// @param proposers returns a proposer for the current caller
     public UsersAndRoles(
@@ -90,7 +84,7 @@ public final class UsersAndRoles {
     /// Returns a token for a user name and a password.
     public CompletableFuture<String> authenticate(String name, String password) {
         if (secrets.issuer.isPresent()) {
-            Issuer issuer = secrets.issuer.get();
+            JwtTokenProvider issuer = secrets.issuer.get();
             return readIndex
                     .await()
                     .thenCompose(passed ->

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -103,11 +104,9 @@ public final class OtlpCallTracer implements CallTracer {
     }
 
     private static Context context(String parent, @Nullable String state) {
+        var headers = Map.of("traceparent", parent, "tracestate", state == null ? "" : state);
         return W3CTraceContextPropagator.getInstance()
-                .extract(
-                        Context.root(),
-                        new TraceContextHeaders(parent, state),
-                        TraceContextHeaders.READER);
+                .extract(Context.root(), headers, new HeaderGetter());
     }
 
     @Override
@@ -144,27 +143,15 @@ public final class OtlpCallTracer implements CallTracer {
         }
     }
 
-    /// The headers of the W3C trace context that a client sends.
-    record TraceContextHeaders(String parent, @Nullable String state) {
-        static final TextMapGetter<TraceContextHeaders> READER = new Reader();
+    private static final class HeaderGetter implements TextMapGetter<Map<String, String>> {
+        @Override
+        public Iterable<String> keys(Map<String, String> headers) {
+            return headers.keySet();
+        }
 
-        private static final class Reader implements TextMapGetter<TraceContextHeaders> {
-            @Override
-            public Iterable<String> keys(TraceContextHeaders trace) {
-                return List.of("traceparent", "tracestate");
-            }
-
-            @Override
-            public @Nullable String get(@Nullable TraceContextHeaders trace, String name) {
-                if (trace == null) {
-                    return null;
-                }
-                return switch (name) {
-                    case "traceparent" -> trace.parent;
-                    case "tracestate" -> trace.state;
-                    default -> null;
-                };
-            }
+        @Override
+        public @Nullable String get(@Nullable Map<String, String> headers, String name) {
+            return headers == null ? null : headers.get(name);
         }
     }
 }

@@ -78,12 +78,17 @@ public final class BackupImport {
         }
     }
 
+    /// Builds data directories with the storage engine and the log that members use.
+    static DataDirectoryBuilder builder(StoreSettings settings) {
+        return new DataDirectoryBuilder(
+                settings,
+                RocksBackend::open,
+                log -> RatisNode.createEmpty(RatisSettingsFactory.of(settings, log)));
+    }
+
     private static void build(StoreSettings settings, DataDirectoryBuilder.Source content)
             throws IOException {
-        new DataDirectoryBuilder(
-                        settings,
-                        RocksBackend::open,
-                        log -> RatisNode.createEmpty(RatisSettingsFactory.of(settings, log)))
+        builder(settings)
                 .build(
                         directory -> {
                             content.upToFormat(settings.member().maintenance().maxFormat())

@@ -6,11 +6,9 @@ import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.MemberDirectory.Owner;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.mvcc.hash.StateHash;
-import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.offline.etcd.RestoredEtcdLog;
-import io.leme.store.ratis.RatisNode;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.Closeable;
@@ -92,17 +90,9 @@ final class EtcdDirectoryImport {
         LOG.info("importing {}, which was restored from a snapshot", database);
         StoreSettings member =
                 settings.asFounder(owner.memberId(), owner.clusterId(), owner.founders());
+        var source = new EtcdSnapshot(new SnapshotFile(database), false, RocksBackend::open);
         StateHash imported =
-                new DataDirectoryBuilder(
-                                member,
-                                RocksBackend::open,
-                                raft ->
-                                        RatisNode.createEmpty(
-                                                RatisSettingsFactory.of(member, raft)))
-                        .buildInPlace(
-                                new EtcdSnapshot(
-                                        new SnapshotFile(database), false, RocksBackend::open),
-                                StateRestore.DEFAULT);
+                BackupImport.builder(member).buildInPlace(source, StateRestore.DEFAULT);
         LOG.info("imported revision {}; {} may be deleted", imported.revision(), etcdFiles);
     }
 

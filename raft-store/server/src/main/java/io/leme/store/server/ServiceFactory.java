@@ -143,19 +143,11 @@ public final class ServiceFactory {
 
     private Members members(CallerProposer asCaller) {
         ClusterSettings cluster = settings.cluster();
-        List<Members.Founder> founders =
-                settings.added()
-                        ? List.of()
-                        : cluster.members().stream()
-                                .map(member ->
-                                        new Members.Founder(
-                                                member.id(), member.name(), member.peerUrls()))
-                                .toList();
         MemberSettings.Reconfiguration reconfiguration = settings.member().reconfiguration();
         return new Members(
                 new Members.Settings(
                         cluster.clusterId(),
-                        founders,
+                        settings.added() ? List.of() : cluster.members(),
                         reconfiguration.strict(),
                         reconfiguration.maxLearners(),
                         urls -> cluster.newMemberId(urls, Instant.now().getEpochSecond())),
@@ -238,7 +230,7 @@ public final class ServiceFactory {
                 new Passwords(cost, random),
                 random,
                 new BoundedExecutor(threads.passwords),
-                signed.<UsersAndRoles.Issuer>map(each -> each::issue));
+                signed);
     }
 
     /// As etcd's `ReqTimeout`: 5 s for queues and disks, and two election timeouts for an election.

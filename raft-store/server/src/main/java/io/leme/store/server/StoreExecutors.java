@@ -3,7 +3,7 @@ package io.leme.store.server;
 import io.leme.store.consensus.groupcommit.CompletionExecutors;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,9 +35,9 @@ public final class StoreExecutors implements AutoCloseable {
         this.timers = new ScheduledThreadPoolExecutor(1, daemon("timers"));
         this.timers.setRemoveOnCancelPolicy(true);
         this.disks = new ScheduledThreadPoolExecutor(1, daemon("disks"));
-        this.others = single("answers");
+        this.others = Executors.newFixedThreadPool(1, daemon("answers"));
         this.answers = new CompletionExecutors(others);
-        this.history = single("watch-history");
+        this.history = Executors.newFixedThreadPool(1, daemon("watch-history"));
         int processors = Runtime.getRuntime().availableProcessors();
         this.reads = bounded("reads", Math.max(2, processors), MOST_WAITING_READS);
         this.renewalChecks = bounded("renewal-checks", 2, MOST_WAITING_READS);
@@ -65,11 +65,6 @@ public final class StoreExecutors implements AutoCloseable {
                 TimeUnit.MINUTES,
                 new ArrayBlockingQueue<>(mostWaiting),
                 daemon(name));
-    }
-
-    private static ExecutorService single(String name) {
-        return new ThreadPoolExecutor(
-                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemon(name));
     }
 
     private static ThreadFactory daemon(String name) {

@@ -4,11 +4,10 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
-import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
-import io.leme.store.command.Author;
+import io.grpc.stub.MetadataUtils;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -25,18 +24,13 @@ public final class CredentialsForwarder implements ClientInterceptor {
     public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
             MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
         CallerCredentials current = CallerCredentials.current();
-        Author author = AuthorInterceptor.current();
-        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
-            @Override
-            public void start(Listener<RespT> listener, Metadata metadata) {
-                current.token().ifPresent(token -> metadata.put(CallerCredentials.TOKEN, token));
-                current.commonName()
-                        .ifPresent(name ->
-                                metadata.put(COMMON_NAME, name.getBytes(StandardCharsets.UTF_8)));
-                AuthorInterceptor.forward(author, metadata);
-                super.start(listener, metadata);
-            }
-        };
+        var headers = new Metadata();
+        current.token().ifPresent(token -> headers.put(CallerCredentials.TOKEN, token));
+        current.commonName()
+                .ifPresent(name -> headers.put(COMMON_NAME, name.getBytes(StandardCharsets.UTF_8)));
+        AuthorInterceptor.forward(AuthorInterceptor.current(), headers);
+        return MetadataUtils.newAttachHeadersInterceptor(headers)
+                .interceptCall(method, options, next);
     }
 
     /// The forwarded common name.

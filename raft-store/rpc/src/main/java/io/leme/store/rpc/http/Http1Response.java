@@ -61,13 +61,7 @@ record Http1Response(
     @Override
     public void write(String line, Runnable written) {
         ByteBuf bytes = Unpooled.wrappedBuffer((line + "\n").getBytes(StandardCharsets.UTF_8));
-        var _ =
-                context.writeAndFlush(new DefaultHttpContent(bytes))
-                        .addListener(done -> {
-                            if (done.isSuccess()) {
-                                written.run();
-                            }
-                        });
+        HttpReply.Sink.onSuccess(context.writeAndFlush(new DefaultHttpContent(bytes)), written);
     }
 
     @Override

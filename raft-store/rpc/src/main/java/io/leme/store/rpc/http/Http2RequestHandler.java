@@ -7,7 +7,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -21,6 +20,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 
 /// Handles the requests of an HTTP/2 connection that are not gRPC. Belongs to the connection's
 /// event loop.
@@ -41,11 +41,10 @@ public final class Http2RequestHandler {
 
     public void start(
             ChannelHandlerContext context, int stream, Http2Headers headers, boolean endOfStream) {
-        Runnable evict = () -> refuse(context, stream, JsonResponses.tooManyRequests());
-        Pending pending = new Pending(headers, memory.begin(context.executor(), evict));
+        Pending pending = new Pending(context, stream, headers);
         pendingRequests.put(stream, pending);
         if (endOfStream) {
-            handle(context, stream, pending);
+            pending.handle();
         }
     }
 
@@ -53,27 +52,26 @@ public final class Http2RequestHandler {
     public void refuse(
             ChannelHandlerContext context, int stream, Http2Headers headers, StoreError error) {
         start(context, stream, headers, false);
-        refuse(context, stream, JsonResponses.error(error));
+        refuse(stream, JsonResponses.error(error));
     }
 
     /// Takes a part of a request's body. Returns false if the stream has no request of this
     /// handler.
-    public boolean receive(
-            ChannelHandlerContext context, int stream, ByteBuf data, boolean endOfStream) {
+    public boolean receive(int stream, ByteBuf data, boolean endOfStream) {
         Pending pending = pendingRequests.get(stream);
         if (pending == null) {
             return false;
         }
         int bytes = data.readableBytes();
         if (pending.body.size() + bytes > memory.maxJsonBytes()) {
-            refuse(context, stream, HttpEndpoints.TOO_LARGE);
+            refuse(stream, HttpEndpoints.TOO_LARGE);
         } else if (!pending.upload.tryGrow(bytes)) {
-            refuse(context, stream, JsonResponses.tooManyRequests());
+            refuse(stream, JsonResponses.tooManyRequests());
         } else {
             pending.upload.received(bytes);
             pending.body = pending.body.concat(ByteString.copyFrom(data.nioBuffer()));
             if (endOfStream) {
-                handle(context, stream, pending);
+                pending.handle();
             }
         }
         return true;
@@ -91,115 +89,46 @@ public final class Http2RequestHandler {
         return true;
     }
 
-    private void handle(ChannelHandlerContext context, int stream, Pending pending) {
-        ReceivedRequest request = pending.toRequest(context.pipeline());
-        pending.upload.complete();
-        pending.body = ByteString.EMPTY;
-        var result = endpoints.handle(request);
-        pending.cancel = () -> result.cancel(true);
-        var _ =
-                result.exceptionally(HttpEndpoints::internalError)
-                        .thenAccept(reply ->
-                                context.executor()
-                                        .execute(() -> respond(context, stream, pending, reply)));
-    }
-
-    private void respond(
-            ChannelHandlerContext context, int stream, Pending pending, HttpReply reply) {
-        if (pendingRequests.get(stream) != pending) {
-            // The client has cancelled the request in the meantime.
-            return;
-        }
-        pending.upload.close();
-        switch (reply) {
-            case TextReply text -> {
-                pendingRequests.remove(stream);
-                var _ = write(context, stream, pending, text);
-            }
-            case HttpReply.Stream lines ->
-                    pending.cancel = lines.start(new DataFrames(context, stream, pending));
-            case WebSocketUpgrade _ ->
-                    throw new IllegalStateException("HTTP/2 has no Upgrade header");
-        }
-    }
-
     /// Responds to a request that is still being received. The reset tells the client not to send
     /// the rest.
-    private void refuse(ChannelHandlerContext context, int stream, TextReply reply) {
+    private void refuse(int stream, TextReply reply) {
         Pending pending = pendingRequests.get(stream);
         if (pending != null) {
             var _ = cancel(stream);
-            var _ = write(context, stream, pending, reply).addListener(_ -> reset(context, stream));
+            var _ = pending.send(reply).addListener(_ -> pending.reset());
         }
-    }
-
-    private void reset(ChannelHandlerContext context, int stream) {
-        if (handler.connection().stream(stream) == null) {
-            return;
-        }
-        var _ =
-                handler.encoder()
-                        .writeRstStream(
-                                context, stream, Http2Error.NO_ERROR.code(), context.newPromise());
-        handler.flush(context);
-    }
-
-    private ChannelFuture write(
-            ChannelHandlerContext context, int stream, Pending pending, TextReply reply) {
-        if (handler.connection().stream(stream) == null) {
-            return context.newFailedFuture(new ClosedChannelException());
-        }
-        byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-        boolean withBody = pending.wantsBody();
-        Http2Headers headers =
-                head(pending, reply.status(), reply.contentType())
-                        .setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
-        ChannelFuture written =
-                handler.encoder()
-                        .writeHeaders(context, stream, headers, 0, !withBody, context.newPromise());
-        if (withBody) {
-            written =
-                    handler.encoder()
-                            .writeData(
-                                    context,
-                                    stream,
-                                    context.alloc().directBuffer(body.length).writeBytes(body),
-                                    0,
-                                    true,
-                                    context.newPromise());
-        }
-        // Flushes through the handler, whose flow control keeps the data until then.
-        handler.flush(context);
-        return written;
-    }
-
-    private Http2Headers head(Pending request, HttpResponseStatus status, String contentType) {
-        Http2Headers headers =
-                new DefaultHttp2Headers()
-                        .status(status.codeAsText())
-                        .set(HttpHeaderNames.CONTENT_TYPE, contentType);
-        endpoints.corsHeaders(request.headers.get(HttpHeaderNames.ORIGIN)).forEach(headers::set);
-        return headers;
     }
 
     /// A request that is being received, and then its response that is being sent.
-    private static final class Pending {
+    private final class Pending implements HttpReply.Sink {
+        private final ChannelHandlerContext context;
+        private final int stream;
         private final Http2Headers headers;
         private final InboundMemory.Upload upload;
         private ByteString body = ByteString.EMPTY;
         private Runnable cancel = () -> {};
 
-        Pending(Http2Headers headers, InboundMemory.Upload upload) {
-            this.upload = upload;
+        Pending(ChannelHandlerContext context, int stream, Http2Headers headers) {
+            this.context = context;
+            this.stream = stream;
             this.headers = headers;
+            Runnable evict = () -> refuse(stream, JsonResponses.tooManyRequests());
+            this.upload = memory.begin(context.executor(), evict);
         }
 
-        boolean wantsBody() {
-            return !HttpMethod.HEAD.asciiName().contentEquals(headers.method());
+        void handle() {
+            ReceivedRequest request = toRequest();
+            upload.complete();
+            body = ByteString.EMPTY;
+            var result = endpoints.handle(request);
+            cancel = () -> result.cancel(true);
+            var _ =
+                    result.exceptionally(HttpEndpoints::internalError)
+                            .thenAccept(reply -> context.executor().execute(() -> respond(reply)));
         }
 
         /// With the headers that the endpoints read.
-        ReceivedRequest toRequest(ChannelPipeline connection) {
+        private ReceivedRequest toRequest() {
             HttpHeaders selected =
                     DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
             if (headers.authority() != null) {
@@ -207,53 +136,76 @@ public final class Http2RequestHandler {
             }
             selected.set(
                     HttpHeaderNames.AUTHORIZATION, headers.getAll(HttpHeaderNames.AUTHORIZATION));
-            return ReceivedRequest.of(
-                    connection, text(headers.method()), text(headers.path()), selected, body);
+            String method = Objects.toString(headers.method(), "");
+            String path = Objects.toString(headers.path(), "");
+            return ReceivedRequest.of(context.pipeline(), method, path, selected, body);
         }
 
-        private static String text(CharSequence value) {
-            return value == null ? "" : value.toString();
+        private void respond(HttpReply reply) {
+            if (pendingRequests.get(stream) != this) {
+                // The client has cancelled the request in the meantime.
+                return;
+            }
+            upload.close();
+            switch (reply) {
+                case TextReply text -> {
+                    pendingRequests.remove(stream);
+                    var _ = send(text);
+                }
+                case HttpReply.Stream lines -> cancel = lines.start(this);
+                case WebSocketUpgrade _ ->
+                        throw new IllegalStateException("HTTP/2 has no Upgrade header");
+            }
         }
-    }
 
-    /// A body in DATA frames.
-    private final class DataFrames implements HttpReply.Sink {
-        private final ChannelHandlerContext context;
-        private final int stream;
-        private final Pending request;
+        void reset() {
+            if (isOpen()) {
+                long code = Http2Error.NO_ERROR.code();
+                var _ =
+                        handler.encoder()
+                                .writeRstStream(context, stream, code, context.newPromise());
+                handler.flush(context);
+            }
+        }
 
-        DataFrames(ChannelHandlerContext context, int stream, Pending request) {
-            this.request = request;
-            this.context = context;
-            this.stream = stream;
+        ChannelFuture send(TextReply reply) {
+            if (!isOpen()) {
+                return context.newFailedFuture(new ClosedChannelException());
+            }
+            byte[] text = reply.body().getBytes(StandardCharsets.UTF_8);
+            boolean withBody = !HttpMethod.HEAD.asciiName().contentEquals(headers.method());
+            Http2Headers head = head(reply.status(), reply.contentType());
+            head.setInt(HttpHeaderNames.CONTENT_LENGTH, text.length);
+            ChannelFuture written = writeHeaders(head, !withBody);
+            if (withBody) {
+                return sendData(context.alloc().directBuffer(text.length).writeBytes(text), true);
+            }
+            handler.flush(context);
+            return written;
+        }
+
+        private Http2Headers head(HttpResponseStatus status, String contentType) {
+            Http2Headers head = new DefaultHttp2Headers().status(status.codeAsText());
+            head.set(HttpHeaderNames.CONTENT_TYPE, contentType);
+            endpoints.corsHeaders(headers.get(HttpHeaderNames.ORIGIN)).forEach(head::set);
+            return head;
         }
 
         @Override
         public void begin(HttpResponseStatus status) {
-            context.executor().execute(() -> writeHead(status));
-        }
-
-        private void writeHead(HttpResponseStatus status) {
-            if (handler.connection().stream(stream) != null) {
-                Http2Headers headers = head(request, status, "application/json");
-                var _ =
-                        handler.encoder()
-                                .writeHeaders(
-                                        context, stream, headers, 0, false, context.newPromise());
-            }
+            context.executor()
+                    .execute(() -> {
+                        if (isOpen()) {
+                            var _ = writeHeaders(head(status, "application/json"), false);
+                        }
+                    });
         }
 
         @Override
         public void write(String line, Runnable written) {
             String piece = line + "\n";
             context.executor()
-                    .execute(() ->
-                            writeFrame(piece, false)
-                                    .addListener(done -> {
-                                        if (done.isSuccess()) {
-                                            written.run();
-                                        }
-                                    }));
+                    .execute(() -> HttpReply.Sink.onSuccess(sendPiece(piece, false), written));
         }
 
         @Override
@@ -261,25 +213,32 @@ public final class Http2RequestHandler {
             context.executor()
                     .execute(() -> {
                         pendingRequests.remove(stream);
-                        var _ = writeFrame("", true);
+                        var _ = sendPiece("", true);
                     });
         }
 
-        private ChannelFuture writeFrame(String piece, boolean endOfStream) {
-            if (handler.connection().stream(stream) == null) {
-                return context.newFailedFuture(new ClosedChannelException());
-            }
+        private ChannelFuture sendPiece(String piece, boolean last) {
+            return isOpen()
+                    ? sendData(Unpooled.copiedBuffer(piece, StandardCharsets.UTF_8), last)
+                    : context.newFailedFuture(new ClosedChannelException());
+        }
+
+        private ChannelFuture writeHeaders(Http2Headers head, boolean last) {
+            return handler.encoder()
+                    .writeHeaders(context, stream, head, 0, last, context.newPromise());
+        }
+
+        private ChannelFuture sendData(ByteBuf data, boolean last) {
             ChannelFuture written =
                     handler.encoder()
-                            .writeData(
-                                    context,
-                                    stream,
-                                    Unpooled.copiedBuffer(piece, StandardCharsets.UTF_8),
-                                    0,
-                                    endOfStream,
-                                    context.newPromise());
+                            .writeData(context, stream, data, 0, last, context.newPromise());
+            // Flushes through the handler, whose flow control keeps the data until then.
             handler.flush(context);
             return written;
+        }
+
+        private boolean isOpen() {
+            return handler.connection().stream(stream) != null;
         }
     }
 }

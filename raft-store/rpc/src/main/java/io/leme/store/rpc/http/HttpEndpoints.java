@@ -11,7 +11,6 @@ import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE
 import io.leme.common.process.ProcessMetric;
 import io.leme.store.config.Release;
 import io.leme.store.service.BoundedExecutor;
-import io.leme.store.service.maintenance.HealthCheckCounters;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.ArrayList;
@@ -136,7 +135,7 @@ public final class HttpEndpoints {
     }
 
     private TextReply countHealthCheck(TextReply reply) {
-        health.countResponse(reply.status().equals(OK));
+        health.checks().countResponse(reply.status().equals(OK));
         return reply;
     }
 
@@ -193,10 +192,7 @@ public final class HttpEndpoints {
         for (var outcome : outcomes.entrySet()) {
             Optional<String> failure = outcome.getValue().join();
             healthy = healthy && failure.isEmpty();
-            health.checks()
-                    .count(
-                            new HealthCheckCounters.Check(probe, outcome.getKey()),
-                            failure.isEmpty());
+            health.checks().count(probe, outcome.getKey(), failure.isEmpty());
             lines.add(
                     failure.map(reason -> "[-]" + outcome.getKey() + " failed: " + reason + "\n")
                             .orElse("[+]" + outcome.getKey() + " ok\n"));

@@ -1,5 +1,6 @@
 package io.leme.store.rpc.http;
 
+import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpResponseStatus;
 
 /// The response to an HTTP request: complete, in pieces, or a change to WebSocket.
@@ -23,5 +24,15 @@ sealed interface HttpReply permits TextReply, HttpReply.Stream, WebSocketUpgrade
         void write(String line, Runnable written);
 
         void end();
+
+        /// Runs `written` when a write has succeeded.
+        static void onSuccess(ChannelFuture write, Runnable written) {
+            var _ =
+                    write.addListener(done -> {
+                        if (done.isSuccess()) {
+                            written.run();
+                        }
+                    });
+        }
     }
 }

@@ -42,14 +42,9 @@ final class WebSocketWriter implements HttpReply.Sink {
         if (closed) {
             return;
         }
-        var _ =
-                connection
-                        .writeAndFlush(new TextWebSocketFrame(Unpooled.wrappedBuffer(text)))
-                        .addListener(done -> {
-                            if (done.isSuccess()) {
-                                written.run();
-                            }
-                        });
+        HttpReply.Sink.onSuccess(
+                connection.writeAndFlush(new TextWebSocketFrame(Unpooled.wrappedBuffer(text))),
+                written);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.leme.store.command.Range.RevisionBounds;
 import io.leme.store.command.Range.SortOrder;
 import io.leme.store.command.Range.SortTarget;
 import io.leme.store.command.Result;
+import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
@@ -47,13 +48,8 @@ record RangeStreamSender(
 
     @Override
     public void send() throws StatusException {
-        Result.Ranged counted =
-                keyValues
-                        .range(
-                                page(request.range(), 0, request.revision(), true),
-                                serializable,
-                                caller)
-                        .join();
+        Range all = page(request.range(), 0, request.revision(), true);
+        Result.Ranged counted = keyValues.range(all, serializable, caller).join();
         RangeResponse.Builder last =
                 RangeResponse.newBuilder()
                         .setHeader(output.headers.at(counted.revision()))
@@ -121,26 +117,16 @@ record RangeStreamSender(
 
     /// Reads as many of `rest` as make a message.
     private EncodedKeyValues readNext(Iterator<Bytes> rest, long revision) {
-        return keyValues
-                .range(
-                        page(request.range(), 0, revision, false),
-                        true,
-                        caller,
-                        view -> {
-                            EncodedKeyValues keys = new EncodedKeyValues(output.chunks);
-                            while (rest.hasNext() && keys.bytes() < output.messageBytes) {
-                                var _ =
-                                        view.page(
-                                                page(
-                                                        KeyInterval.single(rest.next()),
-                                                        1,
-                                                        revision,
-                                                        false),
-                                                keys);
-                            }
-                            return keys;
-                        })
-                .join();
+        Range all = page(request.range(), 0, revision, false);
+        return keyValues.range(all, true, caller, view -> readNext(rest, revision, view)).join();
+    }
+
+    private EncodedKeyValues readNext(Iterator<Bytes> rest, long revision, ReadView view) {
+        EncodedKeyValues keys = new EncodedKeyValues(output.chunks);
+        while (rest.hasNext() && keys.bytes() < output.messageBytes) {
+            var _ = view.page(page(KeyInterval.single(rest.next()), 1, revision, false), keys);
+        }
+        return keys;
     }
 
     private EncodedKeyValues read(Range page) {

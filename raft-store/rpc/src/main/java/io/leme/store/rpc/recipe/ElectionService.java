@@ -19,9 +19,7 @@ import io.leme.wire.election.ResignResponse;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.RangeResponse;
-import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseHeader;
-import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchCreateRequest;
 
@@ -60,10 +58,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
                     if (response.getKvsCount() == 0) {
                         throw BlockingCall.failure("election: no leader");
                     }
-                    return LeaderResponse.newBuilder()
-                            .setHeader(response.getHeader())
-                            .setKv(response.getKvs(0))
-                            .build();
+                    return response(response.getHeader(), response.getKvs(0));
                 },
                 observer);
     }
@@ -116,16 +111,8 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
 
     private ResponseHeader proclaim(LeaderKey leader, ByteString value) throws StatusException {
         long lease = client.session(leader.getLease());
-        TxnResponse response =
-                client.txn(
-                        TxnRequest.newBuilder()
-                                .addCompare(LockQueue.createdAt(leader.getKey(), leader.getRev()))
-                                .addSuccess(
-                                        RequestOp.newBuilder()
-                                                .setRequestPut(
-                                                        LockQueue.put(
-                                                                leader.getKey(), value, lease)))
-                                .build());
+        var put = LockQueue.putIfCreatedAt(leader.getKey(), leader.getRev(), value, lease);
+        TxnResponse response = client.txn(put.build());
         if (!response.getSucceeded()) {
             throw BlockingCall.failure("election: not leader");
         }
@@ -142,6 +129,10 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         }
     }
 
+    private static LeaderResponse response(ResponseHeader header, KeyValue kv) {
+        return LeaderResponse.newBuilder().setHeader(header).setKv(kv).build();
+    }
+
     /// One observer of an election. Sends what the leader has proclaimed, each change of it, and
     /// the same of the next leaders, until the client disconnects.
     ///
@@ -151,8 +142,6 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         private final LoopbackClient client;
         private final LockQueue queue;
         private final BlockingSender<LeaderResponse> sender;
-
-        private record Leader(ResponseHeader header, KeyValue kv) {}
 
         ElectionObserver(
                 LoopbackClient client, LockQueue queue, StreamObserver<LeaderResponse> observer) {
@@ -164,18 +153,18 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         @Override
         public void send() throws StatusException {
             while (true) {
-                Leader leader = awaitLeader();
-                send(leader);
+                LeaderResponse leader = awaitLeader();
+                sender.send(leader);
                 sendChanges(leader);
             }
         }
 
-        private Leader awaitLeader() throws StatusException {
+        private LeaderResponse awaitLeader() throws StatusException {
             RangeResponse oldest = client.range(queue.oldest());
             if (oldest.getKvsCount() > 0) {
-                return new Leader(oldest.getHeader(), oldest.getKvs(0));
+                return response(oldest.getHeader(), oldest.getKvs(0));
             }
-            Leader[] found = new Leader[1];
+            LeaderResponse[] found = new LeaderResponse[1];
             client.watch(
                     WatchCreateRequest.newBuilder()
                             .setKey(queue.prefix())
@@ -183,7 +172,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
                             .setStartRevision(oldest.getHeader().getRevision())
                             .build(),
                     (header, event) -> {
-                        found[0] = new Leader(headerOf(event.getKv(), header), event.getKv());
+                        found[0] = response(headerOf(event.getKv(), header), event.getKv());
                         return event.getType() == Event.EventType.PUT;
                     });
             return found[0];
@@ -196,24 +185,19 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         }
 
         /// Sends each change of the leader's key until it is deleted.
-        private void sendChanges(Leader leader) throws StatusException {
+        private void sendChanges(LeaderResponse leader) throws StatusException {
             client.watch(
                     WatchCreateRequest.newBuilder()
-                            .setKey(leader.kv.getKey())
-                            .setStartRevision(leader.header.getRevision() + 1)
+                            .setKey(leader.getKv().getKey())
+                            .setStartRevision(leader.getHeader().getRevision() + 1)
                             .build(),
                     (header, event) -> {
                         boolean deleted = event.getType() == Event.EventType.DELETE;
                         if (!deleted) {
-                            send(new Leader(header, event.getKv()));
+                            sender.send(response(header, event.getKv()));
                         }
                         return deleted;
                     });
-        }
-
-        private void send(Leader leader) throws StatusException {
-            sender.send(
-                    LeaderResponse.newBuilder().setHeader(leader.header).setKv(leader.kv).build());
         }
     }
 }

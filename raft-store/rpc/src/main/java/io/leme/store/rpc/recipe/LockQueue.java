@@ -57,11 +57,7 @@ final class LockQueue {
         ByteString key = key(lease);
         TxnResponse response =
                 txnToItsEnd(
-                        TxnRequest.newBuilder()
-                                .addCompare(createdAt(key, 0))
-                                .addSuccess(
-                                        RequestOp.newBuilder()
-                                                .setRequestPut(put(key, value, lease)))
+                        putIfCreatedAt(key, 0, value, lease)
                                 .addSuccess(read(oldest()))
                                 .addFailure(read(RangeRequest.newBuilder().setKey(key).build()))
                                 .addFailure(read(oldest()))
@@ -93,9 +89,7 @@ final class LockQueue {
         while (true) {
             var older =
                     client.range(
-                            all().setLimit(1)
-                                    .setSortTarget(RangeRequest.SortTarget.CREATE)
-                                    .setSortOrder(RangeRequest.SortOrder.DESCEND)
+                            firstByCreation(RangeRequest.SortOrder.DESCEND)
                                     .setMaxCreateRevision(revision - 1)
                                     .build());
             if (older.getKvsCount() == 0) {
@@ -128,10 +122,7 @@ final class LockQueue {
     }
 
     RangeRequest oldest() {
-        return all().setLimit(1)
-                .setSortTarget(RangeRequest.SortTarget.CREATE)
-                .setSortOrder(RangeRequest.SortOrder.ASCEND)
-                .build();
+        return firstByCreation(RangeRequest.SortOrder.ASCEND).build();
     }
 
     ByteString prefix() {
@@ -143,11 +134,12 @@ final class LockQueue {
         return prefix.substring(0, prefix.size() - 1).concat(ByteString.copyFromUtf8("0"));
     }
 
-    private RangeRequest.Builder all() {
-        return RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end());
+    private RangeRequest.Builder firstByCreation(RangeRequest.SortOrder order) {
+        var all = RangeRequest.newBuilder().setKey(prefix).setRangeEnd(end());
+        return all.setLimit(1).setSortTarget(RangeRequest.SortTarget.CREATE).setSortOrder(order);
     }
 
-    static Compare createdAt(ByteString key, long revision) {
+    private static Compare createdAt(ByteString key, long revision) {
         return Compare.newBuilder()
                 .setKey(key)
                 .setTarget(Compare.CompareTarget.CREATE)
@@ -165,8 +157,12 @@ final class LockQueue {
                 .build();
     }
 
-    static PutRequest put(ByteString key, ByteString value, long lease) {
-        return PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease).build();
+    static TxnRequest.Builder putIfCreatedAt(
+            ByteString key, long revision, ByteString value, long lease) {
+        var put = PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
+        return TxnRequest.newBuilder()
+                .addCompare(createdAt(key, revision))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put));
     }
 
     private static RequestOp read(RangeRequest range) {

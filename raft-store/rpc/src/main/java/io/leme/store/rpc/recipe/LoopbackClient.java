@@ -5,6 +5,8 @@ import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import io.leme.store.error.StoreError;
+import io.leme.store.rpc.call.Statuses;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.DeleteRangeResponse;
@@ -95,9 +97,7 @@ public final class LoopbackClient {
             return Status.UNAVAILABLE.withDescription("etcdserver: watch ended").asException();
         }
         if (last.getCompactRevision() != 0) {
-            return Status.OUT_OF_RANGE
-                    .withDescription("etcdserver: mvcc: required revision has been compacted")
-                    .asException();
+            return Statuses.of(StoreError.COMPACTED).asException();
         }
         return Status.UNKNOWN.withDescription(last.getCancelReason()).asException();
     }

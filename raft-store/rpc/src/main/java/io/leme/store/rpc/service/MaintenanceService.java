@@ -106,16 +106,12 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
     }
 
     private CompletableFuture<List<Alarm>> change(AlarmRequest request, boolean raise) {
+        long member = request.getMemberID();
         return switch (request.getAlarm()) {
-            case NOSPACE -> change(request, Alarm.Kind.NO_SPACE, raise);
-            case CORRUPT -> change(request, Alarm.Kind.CORRUPT, raise);
+            case NOSPACE -> alarms.change(new Alarm(member, Alarm.Kind.NO_SPACE), raise);
+            case CORRUPT -> alarms.change(new Alarm(member, Alarm.Kind.CORRUPT), raise);
             case NONE, UNRECOGNIZED -> CompletableFuture.completedFuture(List.of());
         };
-    }
-
-    private CompletableFuture<List<Alarm>> change(
-            AlarmRequest request, Alarm.Kind kind, boolean raise) {
-        return alarms.change(new Alarm(request.getMemberID(), kind), raise);
     }
 
     private AlarmResponse alarms(List<Alarm> alarms) {

@@ -9,6 +9,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
+import io.leme.store.base.Ticker;
 import io.leme.store.telemetry.CallCounter;
 import io.leme.store.telemetry.Labels;
 import io.leme.store.telemetry.Metrics;
@@ -20,16 +21,26 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
-/// Counts calls by method and status code. Each method has its series from the start.
+/// Counts calls by method and status code, and optionally measures their latency. Each method has
+/// its series from the start.
 public final class CallMetrics implements ServerInterceptor {
     private final Map<String, CallCounter> counters = new HashMap<>();
     private final Map<String, HandledCalls> handled = new LinkedHashMap<>();
+    private final Ticker ticker;
     private final SlowCallLog slowCalls;
     private final ClientVersions versions = new ClientVersions();
 
+    /// @param timed whether latencies are measured (etcd: `--metrics=extensive`)
     public CallMetrics(
-            Metrics metrics, Collection<ServiceDescriptor> services, SlowCallLog slowCalls) {
+            Metrics metrics,
+            Collection<ServiceDescriptor> services,
+            SlowCallLog slowCalls,
+            boolean timed,
+            Ticker ticker) {
+        this.ticker = ticker;
         this.slowCalls = slowCalls;
         metrics.counters(
                 "etcd_server_client_requests_total",
@@ -41,9 +52,11 @@ public final class CallMetrics implements ServerInterceptor {
                 String name = String.valueOf(method.getBareMethodName());
                 counters.put(
                         method.getFullMethodName(), metrics.calls(type, service.getName(), name));
+                LongConsumer latency =
+                        timed ? metrics.callTimes(type, service.getName(), name) : null;
                 handled.put(
                         method.getFullMethodName(),
-                        new HandledCalls(type, service.getName(), name));
+                        new HandledCalls(type, service.getName(), name, latency));
             }
         }
         metrics.counters(
@@ -70,15 +83,15 @@ public final class CallMetrics implements ServerInterceptor {
         counter.started();
         boolean unary = call.getMethodDescriptor().getType() == MethodType.UNARY;
         versions.count(unary, metadata);
-        if (!unary) {
-            return CallEnd.observe(call, metadata, next, ended::count);
-        }
         long started = slowCalls.started();
+        if (!unary) {
+            return CallEnd.observe(call, metadata, next, status -> ended.count(status, started));
+        }
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
                     @Override
                     public void close(Status status, Metadata trailers) {
-                        ended.count(status);
+                        ended.count(status, started);
                         super.close(status, trailers);
                         slowCalls.ended(method, status, started);
                     }
@@ -170,23 +183,28 @@ public final class CallMetrics implements ServerInterceptor {
     /// from the start, because `rate()` misses the first increase of a series that appears with it.
     ///
     /// Threads: any.
-    private static final class HandledCalls {
+    private final class HandledCalls {
         private final Map<Status.Code, LongAdder> counts = new EnumMap<>(Status.Code.class);
         private final String type;
         private final String service;
         private final String method;
+        private final @Nullable LongConsumer latency;
 
-        HandledCalls(String type, String service, String method) {
+        HandledCalls(String type, String service, String method, @Nullable LongConsumer latency) {
             this.type = type;
             this.service = service;
             this.method = method;
+            this.latency = latency;
             for (Status.Code code : Status.Code.values()) {
                 counts.put(code, new LongAdder());
             }
         }
 
-        void count(Status status) {
+        void count(Status status, long startedNanos) {
             Objects.requireNonNull(counts.get(status.getCode())).increment();
+            if (latency != null) {
+                latency.accept(ticker.nanos() - startedNanos);
+            }
         }
 
         void addTo(Map<Labels, Number> series) {

@@ -55,9 +55,7 @@ public final class ClockComparison {
                 CLOCK,
                 _ ->
                         CompletableFuture.completedFuture(
-                                ByteBuffer.allocate(Long.BYTES)
-                                        .putLong(clock.read().wallMillis())
-                                        .array()));
+                                PeerCalls.payload(clock.read().wallMillis())));
     }
 
     public void run() {

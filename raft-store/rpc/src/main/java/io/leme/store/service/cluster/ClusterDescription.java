@@ -4,7 +4,6 @@ import io.leme.store.apply.MemberRecord;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,8 +38,7 @@ public record ClusterDescription(
         out.varint(peerUrls.size());
         peerUrls.forEach((id, urls) -> {
             out.fixed64(id);
-            out.varint(urls.size());
-            urls.forEach(url -> out.sized(Bytes.utf8(url)));
+            out.texts(urls);
         });
         peerUrls.keySet().forEach(id -> out.flag(started.contains(id)));
         return out.toArray();
@@ -53,13 +51,7 @@ public record ClusterDescription(
         Map<Long, List<String>> members = new LinkedHashMap<>();
         int count = in.count();
         for (int i = 0; i < count; i++) {
-            long id = in.fixed64();
-            int urls = in.count();
-            List<String> texts = new ArrayList<>();
-            for (int j = 0; j < urls; j++) {
-                texts.add(in.sized().toUtf8());
-            }
-            members.put(id, texts);
+            members.put(in.fixed64(), in.texts());
         }
         Set<Long> started = new HashSet<>();
         for (long id : members.keySet()) {

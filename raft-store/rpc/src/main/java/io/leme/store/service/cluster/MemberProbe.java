@@ -64,7 +64,7 @@ final class MemberProbe {
         if (leadership.leader().isEmpty()) {
             return StoreError.NO_LEADER.failedFuture();
         }
-        byte[] payload = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
+        byte[] payload = PeerCalls.payload(id);
         return peers.call(leadership.leader().getAsLong(), PROGRESS, payload, TIMEOUT)
                 .thenApply(reply -> reply[0] / 100.0);
     }

@@ -4,6 +4,7 @@ import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.Result;
+import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
@@ -43,25 +44,12 @@ public final class Members {
     private final PromotionCounters promotions = new PromotionCounters();
     private volatile boolean learner;
 
-    /// A member of the initial cluster.
-    ///
-    /// @param name empty if it is not known
-    public record Founder(long id, String name, List<URI> peerUrls) {
-        public Founder {
-            peerUrls = List.copyOf(peerUrls);
-        }
-
-        private List<String> sortedUrls() {
-            return peerUrls.stream().map(URI::toString).sorted().toList();
-        }
-    }
-
     /// @param strict refuse changes that would endanger the quorum (etcd:
     ///   `--strict-reconfig-check`)
     /// @param newId computes the id of a new member from its sorted peer URLs
     public record Settings(
             long clusterId,
-            List<Founder> founders,
+            List<MemberAddress> founders,
             boolean strict,
             int maxLearners,
             ToLongFunction<List<String>> newId) {
@@ -103,10 +91,10 @@ public final class Members {
         MemberRegistry known = registry.get();
         Map<Long, MemberRecord> all = new HashMap<>();
         known.members().forEach(member -> all.put(member.id(), member));
-        for (Founder founder : settings.founders) {
+        for (MemberAddress founder : settings.founders) {
             MemberRecord stored = all.get(founder.id());
             if (stored == null || stored.name().isEmpty()) {
-                List<String> urls = stored == null ? founder.sortedUrls() : stored.peerUrls();
+                List<String> urls = stored == null ? sortedUrls(founder) : stored.peerUrls();
                 all.put(
                         founder.id(),
                         new MemberRecord(founder.id(), founder.name(), urls, List.of()));
@@ -116,6 +104,10 @@ public final class Members {
         return all.values().stream()
                 .sorted(Comparator.comparing(MemberRecord::id, Long::compareUnsigned))
                 .toList();
+    }
+
+    private static List<String> sortedUrls(MemberAddress founder) {
+        return founder.peerUrls().stream().map(URI::toString).sorted().toList();
     }
 
     ClusterDescription describe() {
@@ -156,9 +148,8 @@ public final class Members {
         long id = settings.newId.applyAsLong(urls);
         return readIndex
                 .await()
-                .thenCompose(passed -> refusalToAdd(asLearner))
-                .thenApply(refusal -> refusal.or(() -> conflict(id, urls, asLearner)))
-                .thenAccept(Members::failIfPresent)
+                .thenCompose(passed -> checkAdd(asLearner))
+                .thenRun(() -> requireNoConflict(id, urls, asLearner))
                 .thenCompose(_ -> add(bound, new MemberChange.Add(id, urls, asLearner)))
                 .thenApply(done -> new MemberRecord(id, "", urls, List.of(), asLearner));
     }
@@ -187,41 +178,33 @@ public final class Members {
                 });
     }
 
-    private CompletableFuture<Optional<StoreError>> refusalToAdd(boolean asLearner) {
+    private CompletableFuture<Void> checkAdd(boolean asLearner) {
         return settings.strict
-                ? strict.refusalToAdd(list(), asLearner)
-                : CompletableFuture.completedFuture(Optional.empty());
+                ? strict.refusalToAdd(list(), asLearner).thenAccept(Members::failIfPresent)
+                : CompletableFuture.completedFuture(null);
     }
 
     /// Checks URLs before the number of learners, as etcd does.
-    private Optional<StoreError> conflict(long id, List<String> urls, boolean asLearner) {
-        if (areTaken(urls, id)) {
-            return Optional.of(StoreError.PEER_URL_EXISTS);
-        }
+    private void requireNoConflict(long id, List<String> urls, boolean asLearner) {
+        requireUnused(urls, id);
         long learners = list().stream().filter(MemberRecord::learner).count();
-        return asLearner && learners >= settings.maxLearners
-                ? Optional.of(StoreError.TOO_MANY_LEARNERS)
-                : Optional.empty();
+        if (asLearner && learners >= settings.maxLearners) {
+            throw new StoreErrorException(StoreError.TOO_MANY_LEARNERS);
+        }
     }
 
     public CompletableFuture<Result> remove(long id) {
         Proposer bound = proposers.get();
         return readIndex
                 .await()
-                .thenCompose(passed -> refusalToRemove(id))
-                .thenAccept(Members::failIfPresent)
+                .thenCompose(passed -> checkRemove(require(id)))
                 .thenCompose(_ -> bound.propose(new MemberChange.Remove(id)));
     }
 
-    private CompletableFuture<Optional<StoreError>> refusalToRemove(long id) {
-        Optional<MemberRecord> member = find(id);
-        if (member.isEmpty()) {
-            return StoreError.MEMBER_NOT_FOUND.failedFuture();
-        }
-        if (!settings.strict || member.get().learner()) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        return strict.refusalToRemove(list(), member.get());
+    private CompletableFuture<Void> checkRemove(MemberRecord member) {
+        return settings.strict && !member.learner()
+                ? strict.refusalToRemove(list(), member).thenAccept(Members::failIfPresent)
+                : CompletableFuture.completedFuture(null);
     }
 
     /// Gives a member other peer URLs, in the given order as in etcd. The others call it there as
@@ -234,16 +217,9 @@ public final class Members {
         Proposer bound = proposers.get();
         return readIndex
                 .await()
-                .thenCompose(passed -> {
-                    if (find(id).isEmpty()) {
-                        return StoreError.MEMBER_NOT_FOUND.failedFuture();
-                    }
-                    return areTaken(urls, id)
-                            ? StoreError.PEER_URL_EXISTS.failedFuture()
-                            : store(bound, id)
-                                    .thenCompose(
-                                            _ -> bound.propose(new MemberChange.Update(id, urls)));
-                });
+                .thenRun(() -> requireUnused(urls, require(id).id()))
+                .thenCompose(_ -> store(bound, id))
+                .thenCompose(_ -> bound.propose(new MemberChange.Update(id, urls)));
     }
 
     /// Promotes a learner. The counters cover requests to this member, whether it leads or not.
@@ -260,11 +236,7 @@ public final class Members {
         return readIndex
                 .await()
                 .thenCompose(passed -> {
-                    Optional<MemberRecord> member = find(id);
-                    if (member.isEmpty()) {
-                        return StoreError.MEMBER_NOT_FOUND.failedFuture();
-                    }
-                    if (!member.get().learner()) {
+                    if (!require(id).learner()) {
                         return StoreError.NOT_A_LEARNER.failedFuture();
                     }
                     return probe.progress(id).thenCompose(share -> promote(bound, id, share));
@@ -280,10 +252,12 @@ public final class Members {
                 : proposer.propose(new MemberChange.Promote(id));
     }
 
-    private boolean areTaken(List<String> urls, long owner) {
-        return list().stream()
+    private void requireUnused(List<String> urls, long owner) {
+        if (list().stream()
                 .filter(member -> member.id() != owner)
-                .anyMatch(member -> member.peerUrls().stream().anyMatch(urls::contains));
+                .anyMatch(member -> member.peerUrls().stream().anyMatch(urls::contains))) {
+            throw new StoreErrorException(StoreError.PEER_URL_EXISTS);
+        }
     }
 
     /// Whether a member answers on its peer port.
@@ -293,6 +267,10 @@ public final class Members {
 
     private Optional<MemberRecord> find(long id) {
         return list().stream().filter(member -> member.id() == id).findFirst();
+    }
+
+    private MemberRecord require(long id) {
+        return find(id).orElseThrow(() -> new StoreErrorException(StoreError.MEMBER_NOT_FOUND));
     }
 
     private static void failIfPresent(Optional<StoreError> refusal) {

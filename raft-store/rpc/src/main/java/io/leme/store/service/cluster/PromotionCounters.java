@@ -1,6 +1,8 @@
 package io.leme.store.service.cluster;
 
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.telemetry.Labels;
+import io.leme.store.telemetry.Metrics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,7 +16,7 @@ public final class PromotionCounters {
     private final LongAdder successes = new LongAdder();
 
     /// Failures by the text of the error, of which there are few.
-    private final Map<String, LongAdder> failures = new ConcurrentHashMap<>();
+    private final Map<Labels, LongAdder> failures = new ConcurrentHashMap<>();
 
     <T> CompletableFuture<T> counted(CompletableFuture<T> promotion) {
         return promotion.whenComplete((done, failure) -> {
@@ -26,17 +28,21 @@ public final class PromotionCounters {
         });
     }
 
-    private static String reason(Throwable failure) {
+    private static Labels reason(Throwable failure) {
         Throwable cause = StoreErrorException.causeOf(failure);
-        return cause instanceof StoreErrorException refused ? refused.error().text() : UNKNOWN;
+        return Labels.of(
+                "Reason",
+                cause instanceof StoreErrorException refused ? refused.error().text() : UNKNOWN);
     }
 
-    public long successes() {
-        return successes.sum();
-    }
-
-    /// The number of failures by the text of the error.
-    public Map<String, LongAdder> failures() {
-        return Map.copyOf(failures);
+    public void register(Metrics metrics) {
+        metrics.plainCounter(
+                "etcd_server_learner_promote_successes",
+                "Successful learner promotions requested on this member.",
+                successes::sum);
+        metrics.counters(
+                "etcd_server_learner_promote_failures",
+                "Failed learner promotions requested on this member.",
+                series -> series.putAll(failures));
     }
 }

@@ -93,7 +93,7 @@ public final class SelfRemoval {
     }
 
     private void askOthers() {
-        byte[] question = ByteBuffer.allocate(Long.BYTES).putLong(self).array();
+        byte[] question = PeerCalls.payload(self);
         for (long other : members.ids()) {
             if (other == self) {
                 continue;

@@ -55,7 +55,7 @@ public final class AutoCompactor {
     public void run() {
         switch (mode) {
             case AutoCompaction.Off off -> {
-                // Nothing is asked for.
+                // Automatic compaction is disabled.
             }
             case AutoCompaction.Periodic periodic -> note(periodic.retention());
             case AutoCompaction.ByRevision byRevision ->

@@ -1,6 +1,7 @@
 package io.leme.store.service.maintenance;
 
 import io.leme.store.apply.Applier;
+import io.leme.store.base.Histogram;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Alarm;
 import io.leme.store.consensus.Leadership;
@@ -9,15 +10,21 @@ import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.maintenance.CompactionHashes.Recorded;
+import io.leme.store.telemetry.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /// Maintains this member and reports its state, without asking other members.
 public final class MaintenanceOperations {
+    private static final double FIRST_SECONDS = 0.01;
+    private static final int BUCKETS = 15;
+
     private final Leadership leadership;
     private final Applier state;
     private final Alarms alarms;
@@ -25,7 +32,10 @@ public final class MaintenanceOperations {
     private final Duration patience;
     private final BoundedExecutor reads;
     private final CompactionHashes compactions;
-    private final MaintenanceMetrics times;
+    private final Ticker ticker;
+    private final Histogram hashes = new Histogram(FIRST_SECONDS, BUCKETS);
+    private final Histogram keyHashes = new Histogram(FIRST_SECONDS, BUCKETS);
+    private final AtomicInteger defragmenting = new AtomicInteger();
 
     /// A hash over keys up to `revision`. `currentRevision` is that of the member when it was
     /// computed.
@@ -47,7 +57,7 @@ public final class MaintenanceOperations {
         this.quota = quota;
         this.patience = patience;
         this.reads = reads;
-        this.times = new MaintenanceMetrics(ticker);
+        this.ticker = ticker;
         this.compactions = new CompactionHashes(state, state::diskBytes, reads);
     }
 
@@ -58,7 +68,7 @@ public final class MaintenanceOperations {
 
     /// Hashes the whole state of this member. Reads all of it.
     public CompletableFuture<StateHash> hash() {
-        return reads.submit(() -> times.hash(state::stateHash));
+        return reads.submit(() -> timed(hashes, state::stateHash));
     }
 
     /// Hashes the keys of this member up to a revision, as etcd does. Reads all of them.
@@ -72,7 +82,7 @@ public final class MaintenanceOperations {
 
     private CompletableFuture<KeyHash> keyHash(long revision, Optional<Recorded> recorded) {
         if (recorded.isEmpty()) {
-            return reads.submit(() -> times.keyHash(() -> readKeyHash(revision)));
+            return reads.submit(() -> timed(keyHashes, () -> readKeyHash(revision)));
         }
         Recorded hash = recorded.get();
         return CompletableFuture.completedFuture(
@@ -95,7 +105,7 @@ public final class MaintenanceOperations {
                 .start(() -> {
                     try {
                         compactions.finished().join();
-                        times.defragmenting(state::defragment);
+                        defragmentState();
                         quota.measureAfterDefragment();
                         done.complete(null);
                     } catch (RuntimeException failure) {
@@ -103,6 +113,15 @@ public final class MaintenanceOperations {
                     }
                 });
         return done;
+    }
+
+    private void defragmentState() {
+        defragmenting.incrementAndGet();
+        try {
+            state.defragment();
+        } finally {
+            defragmenting.decrementAndGet();
+        }
     }
 
     /// Transfers the leadership, which this member must have, to `target`.
@@ -118,8 +137,24 @@ public final class MaintenanceOperations {
         return leadership.transferTo(target, patience);
     }
 
-    public MaintenanceMetrics times() {
-        return times;
+    public void register(Metrics metrics) {
+        metrics.histogram(
+                "etcd_mvcc_hash_duration_seconds", "Time of hashes over the whole state.", hashes);
+        metrics.histogram(
+                "etcd_mvcc_hash_rev_duration_seconds",
+                "Time of hashes over keys up to a revision.",
+                keyHashes);
+        metrics.gauge(
+                "etcd_disk_defrag_inflight",
+                "Whether this member defragments. 1 is yes, 0 is no.",
+                () -> defragmenting.get() > 0 ? 1 : 0);
+    }
+
+    private <T> T timed(Histogram times, Supplier<T> work) {
+        long began = ticker.nanos();
+        T done = work.get();
+        times.recordNanos(ticker.nanos() - began);
+        return done;
     }
 
     public LocalMemberStatus status() {

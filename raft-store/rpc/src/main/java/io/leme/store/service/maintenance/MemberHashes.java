@@ -35,11 +35,7 @@ public final class MemberHashes {
         }
 
         private byte[] encode() {
-            return ByteBuffer.allocate(3 * Long.BYTES)
-                    .putLong(revision)
-                    .putLong(compactRevision)
-                    .putLong(value)
-                    .array();
+            return PeerCalls.payload(revision, compactRevision, value);
         }
 
         private static Optional<Hash> decode(byte[] bytes) {
@@ -128,7 +124,7 @@ public final class MemberHashes {
     }
 
     private CompletableFuture<Optional<Hash>> call(long member, byte kind, long revision) {
-        byte[] call = ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
+        byte[] call = PeerCalls.payload(revision);
         return peers.call(member, kind, call, TIMEOUT).thenApply(Hash::decode);
     }
 

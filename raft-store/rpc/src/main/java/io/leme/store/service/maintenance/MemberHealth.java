@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -27,8 +26,6 @@ public final class MemberHealth {
     private final Duration timeout;
     private final MemberState memberState;
     private final HealthCheckCounters checks = new HealthCheckCounters();
-    private final LongAdder successes = new LongAdder();
-    private final LongAdder failures = new LongAdder();
 
     /// The alarms of the cluster, and whether this member is a learner.
     public record MemberState(Supplier<List<Alarm>> alarms, BooleanSupplier learner) {}
@@ -46,22 +43,9 @@ public final class MemberHealth {
         this.timeout = timeout;
     }
 
-    /// The results of the single checks.
+    /// The results of the checks so far.
     public HealthCheckCounters checks() {
         return checks;
-    }
-
-    /// Counts a response to a health request.
-    public void countResponse(boolean healthy) {
-        (healthy ? successes : failures).increment();
-    }
-
-    public long successes() {
-        return successes.sum();
-    }
-
-    public long failures() {
-        return failures.sum();
     }
 
     /// etcd's names of the alarms that are raised.

@@ -74,11 +74,8 @@ public final class AppliedCounters {
                 leaseSeconds.record((double) granted.ttlSeconds());
             }
             case Result.LeaseRevoked revoked -> leasesRevoked.increment();
-            case Result.Compacted compacted -> {}
-            case Result.AlarmSwitched switched -> {}
-            case Result.LoggedIn loggedIn -> {}
-            case Result.Done done -> {}
-            case Result.Rejected rejected -> {}
+            case Result.Compacted _, Result.AlarmSwitched _, Result.LoggedIn _ -> {}
+            case Result.Done _, Result.Rejected _ -> {}
         }
     }
 }

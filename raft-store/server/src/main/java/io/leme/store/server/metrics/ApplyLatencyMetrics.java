@@ -19,7 +19,9 @@ import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.error.StoreError;
+import io.leme.store.telemetry.Labels;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,7 +45,13 @@ public final class ApplyLatencyMetrics {
     private long beganNanos;
 
     /// @param operation etcd's name of it
-    record Kind(String operation, boolean success) {}
+    private record Kind(String operation, boolean success) {
+        Labels labels() {
+            return Labels.of("version", "v3")
+                    .and("op", operation)
+                    .and("success", Boolean.toString(success));
+        }
+    }
 
     ApplyLatencyMetrics(Ticker ticker) {
         this.ticker = ticker;
@@ -97,15 +105,12 @@ public final class ApplyLatencyMetrics {
             case Transaction txn -> "Txn";
             case Compact compact -> "Compaction";
             case GrantLease grant -> "LeaseGrant";
-            case RevokeLease revoke -> "LeaseRevoke";
-            case ExpireLease expire -> "LeaseRevoke";
+            case RevokeLease _, ExpireLease _ -> "LeaseRevoke";
             case SwitchAlarm alarm -> "Alarm";
             case Login login -> "Authenticate";
-            case CallerCommand wish -> operation(wish.command());
+            case CallerCommand caller -> operation(caller.command());
             case AuthChange change -> operation(change);
-            case PublishMember member -> "";
-            case MemberChange change -> "";
-            case MetaChange change -> "";
+            case PublishMember _, MemberChange _, MetaChange _ -> "";
         };
     }
 
@@ -125,8 +130,10 @@ public final class ApplyLatencyMetrics {
         };
     }
 
-    Map<Kind, Histogram> seconds() {
-        return Map.copyOf(seconds);
+    Map<Labels, Histogram> seconds() {
+        Map<Labels, Histogram> series = new HashMap<>();
+        seconds.forEach((kind, histogram) -> series.put(kind.labels(), histogram));
+        return series;
     }
 
     /// The number of commands that took longer than 100 ms.

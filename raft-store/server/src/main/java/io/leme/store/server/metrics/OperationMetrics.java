@@ -1,18 +1,12 @@
 package io.leme.store.server.metrics;
 
 import io.leme.store.apply.Applier;
-import io.leme.store.base.Histogram;
 import io.leme.store.command.Alarm;
 import io.leme.store.mvcc.compaction.CompactionStats;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.service.RangeLatencyMetrics;
-import io.leme.store.service.cluster.PromotionCounters;
-import io.leme.store.service.maintenance.HealthCheckCounters;
-import io.leme.store.service.maintenance.MaintenanceMetrics;
 import io.leme.store.telemetry.Labels;
 import io.leme.store.telemetry.Metrics;
-import java.util.HashMap;
-import java.util.Map;
 
 /// Exports the metrics of single operations under etcd's names: applied requests, ranges,
 /// compactions, maintenance, promotions and health checks.
@@ -27,9 +21,9 @@ public final class OperationMetrics {
         state(state);
         times(applied, services.keyValues().times());
         sweeps(state.compactionStats());
-        maintenance(services.maintenanceServices().maintenance().times());
-        promotions(services.members().promotions());
-        checks(services.health().checks());
+        services.maintenanceServices().maintenance().register(metrics);
+        services.members().promotions().register(metrics);
+        services.health().checks().register(metrics);
     }
 
     private void state(Applier state) {
@@ -61,30 +55,15 @@ public final class OperationMetrics {
         metrics.histograms(
                 "etcd_server_apply_duration_seconds",
                 "Time that requests took to apply, each as long as its entry of the log.",
-                () -> applied(applied.times));
+                applied.times::seconds);
         metrics.histograms(
                 "etcd_server_range_duration_seconds",
                 "Time that ranges took to read.",
-                () ->
-                        Map.of(
-                                Labels.of("success", "true"), reads.done(),
-                                Labels.of("success", "false"), reads.failed()));
+                reads::seconds);
         metrics.counter(
                 "etcd_server_slow_apply",
                 "Requests that took longer than 100 ms to apply or to read.",
                 () -> applied.times.slow() + reads.slow());
-    }
-
-    private static Map<Labels, Histogram> applied(ApplyLatencyMetrics times) {
-        Map<Labels, Histogram> histograms = new HashMap<>();
-        times.seconds()
-                .forEach((kind, seconds) ->
-                        histograms.put(
-                                Labels.of("version", "v3")
-                                        .and("op", kind.operation())
-                                        .and("success", Boolean.toString(kind.success())),
-                                seconds));
-        return histograms;
     }
 
     private void sweeps(CompactionStats sweeps) {
@@ -100,62 +79,5 @@ public final class OperationMetrics {
                 "etcd_debugging_mvcc_db_compaction_total_duration_milliseconds",
                 "Time that compactions took in the background, with their pauses.",
                 sweeps.millis());
-    }
-
-    private void maintenance(MaintenanceMetrics times) {
-        metrics.histogram(
-                "etcd_mvcc_hash_duration_seconds",
-                "Time of hashes over the whole state.",
-                times.hashes());
-        metrics.histogram(
-                "etcd_mvcc_hash_rev_duration_seconds",
-                "Time of hashes over keys up to a revision.",
-                times.keyHashes());
-        metrics.gauge(
-                "etcd_disk_defrag_inflight",
-                "Whether this member defragments. 1 is yes, 0 is no.",
-                () -> times.isDefragmenting() ? 1 : 0);
-    }
-
-    private void promotions(PromotionCounters counts) {
-        metrics.plainCounter(
-                "etcd_server_learner_promote_successes",
-                "Successful learner promotions requested on this member.",
-                counts::successes);
-        metrics.counters(
-                "etcd_server_learner_promote_failures",
-                "Failed learner promotions requested on this member.",
-                series ->
-                        counts.failures()
-                                .forEach((reason, count) ->
-                                        series.put(Labels.of("Reason", reason), count)));
-    }
-
-    private void checks(HealthCheckCounters checks) {
-        metrics.gauges(
-                "etcd_server_healthcheck",
-                "Last result of each health check. 1 is healthy.",
-                series -> putLastResults(checks, series));
-        metrics.counters(
-                "etcd_server_healthchecks_total",
-                "Health checks, by result.",
-                series -> putTotals(checks, series));
-    }
-
-    private static void putLastResults(HealthCheckCounters checks, Map<Labels, Number> series) {
-        checks.results()
-                .forEach((check, result) -> series.put(labels(check), result.isHealthy() ? 1 : 0));
-    }
-
-    private static void putTotals(HealthCheckCounters checks, Map<Labels, Number> series) {
-        checks.results()
-                .forEach((check, result) -> {
-                    series.put(labels(check).and("status", "success"), result.successes());
-                    series.put(labels(check).and("status", "error"), result.failures());
-                });
-    }
-
-    private static Labels labels(HealthCheckCounters.Check check) {
-        return Labels.of("type", check.probe()).and("name", check.name());
     }
 }

@@ -210,14 +210,6 @@ public final class StoreMetrics {
                 "Leases renewed here, as the leader.",
                 services.leases()::renewals);
         metrics.usage("leme_store_leases", "Leases of the cluster.", services.leases()::usage);
-        metrics.plainCounter(
-                "etcd_server_health_success",
-                "Successful health checks.",
-                services.health()::successes);
-        metrics.plainCounter(
-                "etcd_server_health_failures",
-                "Failed health checks.",
-                services.health()::failures);
     }
 
     private void counterWithOldName(String what, String help, LongSupplier value) {
