@@ -161,7 +161,7 @@ public final class ApiObject {
         return json == null ? null : new ObjectText(json);
     }
 
-    /// Lets go of the whole text of an object without a tree.
+    /// Releases the whole text of an object without a tree.
     ///
     /// @param compact the same text, in memory
     public void keepTextAs(IndirectText compact) {

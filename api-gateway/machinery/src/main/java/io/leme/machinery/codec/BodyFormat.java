@@ -1,5 +1,6 @@
 package io.leme.machinery.codec;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -8,6 +9,9 @@ public enum BodyFormat {
     JSON("application/json"),
     YAML("application/yaml"),
     PROTOBUF("application/vnd.kubernetes.protobuf");
+
+    public static final List<String> MEDIA_TYPES =
+            List.of(JSON.mediaType, YAML.mediaType, PROTOBUF.mediaType);
 
     private final String mediaType;
 

@@ -3,15 +3,14 @@ package io.leme.machinery.codec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
+import io.leme.machinery.codec.syntax.WholeNumbers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -113,12 +112,8 @@ final class JsonSchemaPropsCodec {
     /// Whole numbers are written without a fraction, whatever the type of their field.
     private static JsonNode number(Number number) {
         double value = number.doubleValue();
-        if (value == number.intValue()) {
-            return IntNode.valueOf(number.intValue());
-        }
-        return value == number.longValue()
-                ? LongNode.valueOf(number.longValue())
-                : RawJson.finite(value);
+        long whole = number.longValue();
+        return value == whole ? WholeNumbers.of(whole) : RawJson.finite(value);
     }
 
     /// `xKubernetesListType` is `x-kubernetes-list-type` in JSON.

@@ -278,12 +278,15 @@ record JsonToProtobuf(
             fragments.skip();
         }
         if (field.getMessageType().getName().equals(SCHEMA)) {
-            openApiSchema(field, Arrays.copyOfRange(in.text(), from, in.position()));
+            JsonNode schema = parsed(from, "a stored schema");
+            var message = JsonSchemaPropsCodec.message(schema, field.getMessageType());
+            out.bytes(field.getNumber(), message.toByteArray());
             return;
         }
         int start = out.open(field.getNumber());
         if (field.getContainingType().getName().equals("ControllerRevision")) {
-            out.bytes(1, withGoEscapes(Arrays.copyOfRange(in.text(), from, in.position())));
+            // Controllers compare this data byte by byte with what Go's encoder writes.
+            out.bytes(1, GoJson.of(parsed(from, "stored data")));
         } else {
             out.header(1, in.position() - from);
             out.raw(in.text(), from, in.position());
@@ -291,22 +294,12 @@ record JsonToProtobuf(
         out.close(start);
     }
 
-    /// Controllers compare the data of a revision byte by byte with what Go's encoder writes.
-    private static byte[] withGoEscapes(byte[] text) {
+    /// Parses the text from a position up to the cursor.
+    private JsonNode parsed(int from, String what) {
         try {
-            return GoJson.of(JsonText.parseAny(text));
+            return JsonText.parseAny(Arrays.copyOfRange(in.text(), from, in.position()));
         } catch (IOException broken) {
-            throw ApiErrors.internal("stored data is not JSON: " + broken.getMessage());
-        }
-    }
-
-    private void openApiSchema(FieldDescriptor field, byte[] text) {
-        try {
-            var message =
-                    JsonSchemaPropsCodec.message(JsonText.parseAny(text), field.getMessageType());
-            out.bytes(field.getNumber(), message.toByteArray());
-        } catch (IOException broken) {
-            throw ApiErrors.internal("a stored schema is not JSON: " + broken.getMessage());
+            throw ApiErrors.internal(what + " is not JSON: " + broken.getMessage());
         }
     }
 }

@@ -230,7 +230,7 @@ public final class ObjectDecoder {
         }
 
         try {
-            pruning.prune(object, schema.get(), true);
+            pruning.prune(object, schema.get());
         } catch (SchemaPruning.MistypedException mistyped) {
             throw new ObjectMismatchException(
                     GroupVersionKind.of(object), String.valueOf(mistyped.getMessage()));
@@ -304,8 +304,7 @@ public final class ObjectDecoder {
                 ordered.set(name, object.get(name));
             }
         }
-        object.properties().forEach(entry -> ordered.set(entry.getKey(), entry.getValue()));
-        return ordered;
+        return ordered.setAll(object);
     }
 
     private static boolean isOrdered(Iterator<String> names) {

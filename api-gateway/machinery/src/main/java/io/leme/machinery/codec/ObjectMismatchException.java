@@ -11,7 +11,7 @@ public final class ObjectMismatchException extends RuntimeException {
         this.actual = actual;
     }
 
-    /// The kind that the object says.
+    /// The kind that the object declares.
     GroupVersionKind actual() {
         return actual;
     }

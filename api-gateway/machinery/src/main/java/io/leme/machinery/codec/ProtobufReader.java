@@ -49,10 +49,7 @@ public final class ProtobufReader {
     ///
     /// @throws IOException with a message that has nothing of the content
     public ObjectNode readStored(byte[] value, MessageChoice choice) throws IOException {
-        Envelope envelope =
-                unknown(
-                        CodedInputStream.newInstance(
-                                value, MAGIC.length, value.length - MAGIC.length));
+        Envelope envelope = unknown(value);
         MessageSchema schema = choice.of(envelope.apiVersion(), envelope.kind());
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.put("kind", envelope.kind()).put("apiVersion", envelope.apiVersion());
@@ -122,8 +119,7 @@ public final class ProtobufReader {
         }
 
         try {
-            return unknown(
-                    CodedInputStream.newInstance(body, MAGIC.length, body.length - MAGIC.length));
+            return unknown(body);
         } catch (IOException broken) {
             throw DecodeErrors.unrecognized(expected, "proto: " + broken.getMessage(), body);
         }
@@ -131,7 +127,8 @@ public final class ProtobufReader {
 
     /// `runtime.Unknown`: 1 type meta, 2 raw, 3 content encoding, 4 content type; the last two are
     /// empty for protobuf.
-    private static Envelope unknown(CodedInputStream in) throws IOException {
+    private static Envelope unknown(byte[] bytes) throws IOException {
+        var in = CodedInputStream.newInstance(bytes, MAGIC.length, bytes.length - MAGIC.length);
         String apiVersion = "";
         String kind = "";
         ByteString raw = ByteString.EMPTY;

@@ -3,9 +3,7 @@ package io.leme.machinery.codec;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -21,6 +19,7 @@ import io.leme.machinery.codec.FieldsByNumber.Shape;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.syntax.TreeMeter;
+import io.leme.machinery.codec.syntax.WholeNumbers;
 import java.io.IOException;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +44,7 @@ final class ProtobufToJson {
     private final TreeMeter meter = new TreeMeter();
     private int depth;
 
-    /// Counts the values that are not zero, and the messages that are no zeros to their owner.
+    /// Counts the values that are not zero, and the messages that their owner must keep.
     private long significant;
 
     /// A message has come in several parts, which protobuf allows and Go never writes.
@@ -79,7 +78,7 @@ final class ProtobufToJson {
     private static DynamicMessage parse(ByteString bytes, Descriptor type, boolean stored)
             throws IOException {
         if (!stored) {
-            ProtobufCost.charge(bytes, type, MAX_DEPTH);
+            new TreeMeter().add(cost(bytes.newCodedInput(), type, MAX_DEPTH));
         }
         CodedInputStream in = bytes.newCodedInput();
         in.setRecursionLimit(MAX_DEPTH);
@@ -252,7 +251,7 @@ final class ProtobufToJson {
                 number != 0,
                 type == FieldType.Scalar.BOOLEAN
                         ? BooleanNode.valueOf(number != 0)
-                        : whole(number));
+                        : WholeNumbers.of(number));
     }
 
     private JsonNode counted(boolean isSignificant, JsonNode value) {
@@ -260,15 +259,8 @@ final class ProtobufToJson {
         return value;
     }
 
-    /// The same node type that the JSON parser creates: small numbers are `IntNode`s, whatever the
-    /// width of their field.
-    private static JsonNode whole(long value) {
-        return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
-    }
-
     private JsonNode scalarMessage(FieldType.Scalar type) throws IOException {
-        ScalarMessage message = scalarMessage(type == FieldType.Scalar.QUANTITY ? 1 : 3);
-        return message.json(type, SchemaPruning.MistypedException::new);
+        return scalarMessage(type == FieldType.Scalar.QUANTITY ? 1 : 3).json(type);
     }
 
     private ScalarMessage scalarMessage(int bytesField) throws IOException {
@@ -332,61 +324,49 @@ final class ProtobufToJson {
         }
     }
 
-    /// Charges the current request for the trees of a protobuf message before the library parses
-    /// it. Two bytes of it can stand for an object.
-    static final class ProtobufCost {
-
-        private final CodedInputStream in;
-        private long bytes;
-
-        private ProtobufCost(CodedInputStream in) {
-            this.in = in;
+    /// The memory of the trees of a message, which is charged before the library parses it, because
+    /// two bytes of it can stand for an object.
+    private static long cost(CodedInputStream in, Descriptor type, int depthLeft)
+            throws IOException {
+        if (depthLeft < 0) {
+            throw new IOException("exceeded max depth");
         }
-
-        /// @throws IOException if the message is malformed
-        static void charge(ByteString message, Descriptor type, int maxDepth) throws IOException {
-            var cost = new ProtobufCost(message.newCodedInput());
-            cost.message(type, maxDepth);
-            new TreeMeter().add(cost.bytes);
-        }
-
-        private void message(Descriptor type, int depthLeft) throws IOException {
-            if (depthLeft < 0) {
-                throw new IOException("exceeded max depth");
-            }
-            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-                FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
-                int wireType = WireFormat.getTagWireType(tag);
-                if (field != null && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
-                    delimited(field, depthLeft);
-                } else {
-                    int start = in.getTotalBytesRead();
-                    in.skipField(tag);
-                    long values =
-                            wireType == WireFormat.WIRETYPE_START_GROUP
-                                    ? in.getTotalBytesRead() - start
-                                    : 1;
-                    bytes += values * TreeMeter.VALUE_BYTES;
-                }
-            }
-        }
-
-        private void delimited(FieldDescriptor field, int depthLeft) throws IOException {
-            int length = in.readRawVarint32();
-            // Go writes empty fields too, which are dropped.
-            bytes += length > 0 || field.isRepeated() ? TreeMeter.VALUE_BYTES : 0;
-            if (field.getType() == FieldDescriptor.Type.MESSAGE) {
-                boolean element = field.isRepeated() && !field.isMapField();
-                bytes += element ? TreeMeter.ELEMENT_BYTES : 0;
-                int outer = in.pushLimit(length);
-                message(field.getMessageType(), depthLeft - 1);
-                in.popLimit(outer);
-            } else if (field.getName().equalsIgnoreCase("raw")) {
-                bytes += TreeCost.ofRequestJson(in.readRawBytes(length));
+        long bytes = 0;
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            int wireType = WireFormat.getTagWireType(tag);
+            if (field != null && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+                bytes += delimitedCost(in, field, depthLeft);
             } else {
-                in.skipRawBytes(length);
-                bytes += field.isPackable() ? (long) length * TreeMeter.VALUE_BYTES : 0;
+                int start = in.getTotalBytesRead();
+                in.skipField(tag);
+                long values =
+                        wireType == WireFormat.WIRETYPE_START_GROUP
+                                ? in.getTotalBytesRead() - start
+                                : 1;
+                bytes += values * TreeMeter.VALUE_BYTES;
             }
         }
+        return bytes;
+    }
+
+    private static long delimitedCost(CodedInputStream in, FieldDescriptor field, int depthLeft)
+            throws IOException {
+        int length = in.readRawVarint32();
+        // Go writes empty fields too, which are dropped.
+        long bytes = length > 0 || field.isRepeated() ? TreeMeter.VALUE_BYTES : 0;
+        if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+            boolean element = field.isRepeated() && !field.isMapField();
+            bytes += element ? TreeMeter.ELEMENT_BYTES : 0;
+            int outer = in.pushLimit(length);
+            bytes += cost(in, field.getMessageType(), depthLeft - 1);
+            in.popLimit(outer);
+        } else if (field.getName().equalsIgnoreCase("raw")) {
+            bytes += TreeCost.ofRequestJson(in.readRawBytes(length));
+        } else {
+            in.skipRawBytes(length);
+            bytes += field.isPackable() ? (long) length * TreeMeter.VALUE_BYTES : 0;
+        }
+        return bytes;
     }
 }

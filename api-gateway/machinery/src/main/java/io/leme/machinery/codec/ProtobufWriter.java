@@ -147,13 +147,9 @@ public final class ProtobufWriter {
     /// `Status` has the version of the core group in its envelope, although its message is in
     /// `meta.k8s.io`.
     private Optional<MessageSchema> schema(GroupVersionKind kind) {
-        return schemas.message(kind)
-                .or(() ->
-                        kind.group().isEmpty() && kind.kind().equals("Status")
-                                ? schemas.message(
-                                        new GroupVersionKind(
-                                                META_GROUP, kind.version(), kind.kind()))
-                                : Optional.empty());
+        boolean isStatus = kind.group().isEmpty() && kind.kind().equals("Status");
+        return schemas.message(
+                isStatus ? new GroupVersionKind(META_GROUP, kind.version(), kind.kind()) : kind);
     }
 
     private static void envelope(GroupVersionKind kind, WireBuffer out) {

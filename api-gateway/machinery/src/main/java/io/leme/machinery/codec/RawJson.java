@@ -1,13 +1,11 @@
 package io.leme.machinery.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.google.protobuf.ByteString;
 import io.leme.machinery.codec.syntax.JsonParsers;
 import io.leme.machinery.codec.syntax.TreeReader;
-import io.leme.machinery.codec.syntax.WellFormedJson;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
 import java.util.Set;
@@ -27,8 +25,8 @@ final class RawJson {
         if (bytes.isEmpty()) {
             return NullNode.instance;
         }
-        try (JsonParser parser = PARSERS.of(WellFormedJson.of(bytes.toByteArray()))) {
-            return TreeReader.read(parser, Set.of()).tree();
+        try {
+            return PARSERS.read(bytes.toByteArray(), Set.of()).tree();
         } catch (IOException notJson) {
             throw ApiErrors.badRequest("a raw value is not JSON: " + notJson.getMessage());
         }

@@ -8,13 +8,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;
 import io.leme.common.syntax.GoDuration;
+import io.leme.machinery.codec.SchemaPruning.MistypedException;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.format.Quantity;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A protobuf message that is one value in JSON, such as a time or a quantity. All of them have at
@@ -53,12 +53,12 @@ record ScalarMessage(long first, int second, @Nullable ByteString bytes) {
         return first == 0 && second == 0 && bytesOrEmpty().isEmpty();
     }
 
-    /// @param invalid makes what is thrown for an invalid value, of the reason
-    JsonNode json(FieldType.Scalar type, Function<String, RuntimeException> invalid) {
+    /// @throws SchemaPruning.MistypedException if the value is invalid
+    JsonNode json(FieldType.Scalar type) {
         return switch (type) {
-            case TIME, MICRO_TIME -> time(type, invalid);
+            case TIME, MICRO_TIME -> time(type);
             case DURATION -> TextNode.valueOf(GoDuration.format(first));
-            case QUANTITY -> quantity(invalid);
+            case QUANTITY -> quantity();
             case INT_OR_STRING ->
                     first == INT_OR_STRING_IS_TEXT
                             ? TextNode.valueOf(bytesOrEmpty().toStringUtf8())
@@ -69,14 +69,15 @@ record ScalarMessage(long first, int second, @Nullable ByteString bytes) {
     }
 
     /// Go parses a quantity while it reads the message, and one without a text is zero.
-    private JsonNode quantity(Function<String, RuntimeException> invalid) {
+    private JsonNode quantity() {
         String text = bytes == null ? "0" : bytes.toStringUtf8();
         return TextNode.valueOf(
-                Quantity.canonical(text).orElseThrow(() -> invalid.apply(Quantity.problem(text))));
+                Quantity.canonical(text)
+                        .orElseThrow(() -> new MistypedException(Quantity.problem(text))));
     }
 
     /// A time without seconds and nanoseconds is Go's zero time, which is null in JSON.
-    private JsonNode time(FieldType.Scalar type, Function<String, RuntimeException> invalid) {
+    private JsonNode time(FieldType.Scalar type) {
         if (first == 0 && second == 0) {
             return NullNode.instance;
         }
@@ -87,7 +88,7 @@ record ScalarMessage(long first, int second, @Nullable ByteString bytes) {
                             ? KubernetesTime.seconds(time)
                             : KubernetesTime.microseconds(time));
         } catch (DateTimeException | ArithmeticException outOfRange) {
-            throw invalid.apply("a time is out of range");
+            throw new MistypedException("a time is out of range");
         }
     }
 }

@@ -9,6 +9,7 @@ import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.syntax.GoBase64;
 import io.leme.machinery.codec.syntax.GoTime;
+import io.leme.machinery.codec.syntax.JsonSyntax;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.GoText;
@@ -78,9 +79,11 @@ final class ScalarRules {
     }
 
     static MistypedException mistyped(JsonNode value, String goType, String place) {
+        // Go shows a wrong number only where it expects an integer.
+        String shown = value.isNumber() && goType.matches("u?int\\d+") ? " " + value.asText() : "";
         return new MistypedException(
                 "json: cannot unmarshal %s into Go struct field %s of type %s"
-                        .formatted(jsonType(value, goType.matches("u?int\\d+")), place, goType));
+                        .formatted(JsonSyntax.typeName(value) + shown, place, goType));
     }
 
     private static JsonNode require(
@@ -148,17 +151,5 @@ final class ScalarRules {
         }
         return TextNode.valueOf(
                 micro ? KubernetesTime.microseconds(time) : KubernetesTime.seconds(time));
-    }
-
-    /// @param whole whether a whole number is expected, and then a wrong number is told
-    private static String jsonType(JsonNode value, boolean whole) {
-        return switch (value.getNodeType()) {
-            case STRING, BINARY -> "string";
-            case NUMBER -> whole ? "number " + value.asText() : "number";
-            case BOOLEAN -> "bool";
-            case ARRAY -> "array";
-            case OBJECT, POJO -> "object";
-            case NULL, MISSING -> "null";
-        };
     }
 }

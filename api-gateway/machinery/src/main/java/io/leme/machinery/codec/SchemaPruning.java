@@ -58,11 +58,6 @@ final class SchemaPruning {
             return ErrorLimits.path(text(true));
         }
 
-        /// Without keys and indices, for type errors, as Go names it.
-        String fields() {
-            return text(false);
-        }
-
         /// The value at this position of another object; a missing node if it has none.
         JsonNode in(JsonNode root) {
             if (outer == null) {
@@ -137,16 +132,15 @@ final class SchemaPruning {
     }
 
     /// @param object changed
-    /// @param envelope whether `kind` and `apiVersion` are part of the object
-    void prune(ObjectNode object, ObjectSchema schema, boolean envelope) {
-        structure(object, schema, Place.root(schema), envelope);
+    void prune(ObjectNode object, ObjectSchema schema) {
+        structure(object, schema, Place.root(schema));
     }
 
-    private void structure(ObjectNode object, ObjectSchema schema, Place place, boolean envelope) {
+    private void structure(ObjectNode object, ObjectSchema schema, Place place) {
         Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator();
         while (entries.hasNext()) {
             Map.Entry<String, JsonNode> entry = entries.next();
-            JsonNode fitted = field(entry, schema, place, envelope);
+            JsonNode fitted = field(entry, schema, place);
             if (fitted == null) {
                 entries.remove();
             } else {
@@ -157,7 +151,7 @@ final class SchemaPruning {
 
     /// The value that a field of a structure keeps or gets; null if the field is to be removed.
     private @Nullable JsonNode field(
-            Map.Entry<String, JsonNode> entry, ObjectSchema schema, Place place, boolean envelope) {
+            Map.Entry<String, JsonNode> entry, ObjectSchema schema, Place place) {
         String name = entry.getKey();
         JsonNode value = entry.getValue();
         FieldSchema field = schema.field(name);
@@ -168,10 +162,9 @@ final class SchemaPruning {
             JsonNode fitted = value(value, field.type(), place.field(name, schema));
             return fitted.isNull() ? null : fitted;
         }
-        if (envelope && (name.equals("kind") || name.equals("apiVersion"))) {
-            return value;
-        }
-        if (schema.isOpen()) {
+        boolean isType =
+                place.outer() == null && (name.equals("kind") || name.equals("apiVersion"));
+        if (isType || schema.isOpen()) {
             return value;
         }
         if (unknown.size() < ErrorLimits.MAX_PROBLEMS) {
@@ -221,11 +214,11 @@ final class SchemaPruning {
             case FieldType.Scalar scalar -> scalar(value, scalar, place);
             case FieldType.Anything anything -> value;
             case FieldType.Structure(ObjectSchema inner) -> {
-                ObjectNode object = asObject(value, type, "", place);
-                structure(object, inner, place, false);
-                yield object;
+                structure(asObject(value, type, place), inner, place);
+                yield value;
             }
-            case FieldType.MapOf(FieldType element) -> map(value, element, place);
+            case FieldType.MapOf(FieldType element) ->
+                    map(asObject(value, type, place), element, place);
             case FieldType.ListOf(FieldType element) -> list(value, element, place);
         };
     }
@@ -270,8 +263,7 @@ final class SchemaPruning {
         };
     }
 
-    private ObjectNode map(JsonNode value, FieldType element, Place place) {
-        ObjectNode map = asObject(value, element, "map[string]", place);
+    private ObjectNode map(ObjectNode map, FieldType element, Place place) {
         for (Map.Entry<String, JsonNode> entry : map.properties()) {
             JsonNode fitted = element(entry.getValue(), element, place.element(entry.getKey()));
             boolean rounded = element == FieldType.Scalar.QUANTITY && !configuration;
@@ -290,7 +282,7 @@ final class SchemaPruning {
     @SuppressWarnings("ReferenceEquality") // Most elements are the same node.
     private ArrayNode list(JsonNode value, FieldType element, Place place) {
         if (!(value instanceof ArrayNode list)) {
-            throw mistyped(value, "[]" + ScalarRules.goType(element), place);
+            throw ScalarRules.mistyped(value, "[]" + ScalarRules.goType(element), at(place));
         }
 
         for (int i = 0; i < list.size(); i++) {
@@ -326,25 +318,17 @@ final class SchemaPruning {
         };
     }
 
-    /// @param prefix of the Go type in the error
-    private static ObjectNode asObject(JsonNode value, FieldType type, String prefix, Place place) {
+    private static ObjectNode asObject(JsonNode value, FieldType type, Place place) {
         if (value instanceof ObjectNode object) {
             return object;
         }
 
-        throw mistyped(value, prefix + ScalarRules.goType(type), place);
+        throw ScalarRules.mistyped(value, ScalarRules.goType(type), at(place));
     }
 
-    private static MistypedException mistyped(JsonNode value, String goType, Place place) {
-        return ScalarRules.mistyped(value, goType, at(place));
-    }
-
-    /// Go's error texts name the innermost structure and the whole path.
+    /// Go's error texts name the innermost structure and the path without keys and indices.
     private static String at(Place place) {
-        return simpleName(place.owner()) + "." + place.fields();
-    }
-
-    private static String simpleName(ObjectSchema schema) {
-        return schema.name().substring(schema.name().lastIndexOf('.') + 1);
+        String owner = place.owner().name();
+        return owner.substring(owner.lastIndexOf('.') + 1) + "." + place.text(false);
     }
 }

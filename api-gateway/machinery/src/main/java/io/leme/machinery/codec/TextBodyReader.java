@@ -1,6 +1,5 @@
 package io.leme.machinery.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -8,7 +7,6 @@ import io.leme.machinery.codec.syntax.CanonicalJson;
 import io.leme.machinery.codec.syntax.JsonParsers;
 import io.leme.machinery.codec.syntax.JsonSyntax;
 import io.leme.machinery.codec.syntax.TreeReader;
-import io.leme.machinery.codec.syntax.WellFormedJson;
 import io.leme.machinery.codec.syntax.WholeNumbers;
 import io.leme.machinery.codec.syntax.YamlReader;
 import io.leme.machinery.codec.text.TextTree;
@@ -26,7 +24,7 @@ final class TextBodyReader {
 
     TreeReader.Read readTree(BodyFormat format, byte[] body, GroupVersionKind expected) {
         try {
-            return format == BodyFormat.YAML ? readYaml(body) : readJson(body, Set.of());
+            return format == BodyFormat.YAML ? readYaml(body) : parsers.read(body, Set.of());
         } catch (IOException broken) {
             throw format == BodyFormat.YAML
                     ? DecodeErrors.unrecognized(expected, String.valueOf(broken.getMessage()), body)
@@ -61,7 +59,7 @@ final class TextBodyReader {
     private Optional<JsonNode> yamlAsJson(byte[] body) {
         if (body.length > 0 && body[0] == '{') {
             try {
-                TreeReader.Read read = readJson(body, Set.of());
+                TreeReader.Read read = parsers.read(body, Set.of());
                 if (read.problems().isEmpty()) {
                     WholeNumbers.convert(read.tree());
                     return Optional.of(read.tree());
@@ -71,12 +69,6 @@ final class TextBodyReader {
             }
         }
         return Optional.empty();
-    }
-
-    private TreeReader.Read readJson(byte[] body, Set<String> unknown) throws IOException {
-        try (JsonParser parser = parsers.of(WellFormedJson.of(body))) {
-            return TreeReader.read(parser, unknown);
-        }
     }
 
     private static RuntimeException syntax(GroupVersionKind expected, String why, byte[] body) {
@@ -102,7 +94,7 @@ final class TextBodyReader {
                     List.of(),
                     duplicates.isEmpty()
                             ? unknown.stream().map(TreeReader::unknownField).toList()
-                            : readJson(body, Set.copyOf(unknown)).problems());
+                            : parsers.read(body, Set.copyOf(unknown)).problems());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -17,7 +17,7 @@ public final class TreeCost {
 
     private TreeCost() {}
 
-    /// At least [#ofJson], and many times as fast, because strings are not told from the rest.
+    /// At least [#ofJson], and many times as fast, because it does not skip strings.
     public static long atMostOfJson(byte[] text) {
         if (text.length > SHORT_TEXT_BYTES) {
             return ofJson(text);

@@ -68,7 +68,7 @@ public final class Reservation implements AutoCloseable {
         pool.awaitClient(this);
     }
 
-    /// The client has sent or read a part, and the wait begins anew.
+    /// The client has sent or read a part, and the wait restarts.
     public void clientProgressed() {
         clientSinceNanos = pool.now();
     }

@@ -41,12 +41,12 @@ public record User(
         extra = Collections.unmodifiableSortedMap(copy);
     }
 
-    /// A user of whom nothing more is known.
+    /// A user without extra attributes.
     public User(String name, String uid, List<String> groups) {
         this(name, uid, groups, Collections.emptySortedMap());
     }
 
-    /// The same user with more about it.
+    /// The same user with additional extra attributes.
     public User with(Map<String, List<String>> more) {
         SortedMap<String, List<String>> all = new TreeMap<>(extra);
         all.putAll(more);

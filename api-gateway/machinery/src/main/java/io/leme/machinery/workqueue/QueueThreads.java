@@ -7,19 +7,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /// Runs the workers and the timers of one [WorkQueue]. No thread starts before it is needed.
-public final class QueueThreads {
-    private final String name;
-    private final Executor workers;
-    private final Timers timers;
-    private final Runnable stop;
-
-    private QueueThreads(String name, Executor workers, Timers timers, Runnable stop) {
-        this.name = name;
-        this.workers = workers;
-        this.timers = timers;
-        this.stop = stop;
-    }
-
+///
+/// @param stop run when the queue is closed
+public record QueueThreads(String name, Executor workers, Timers timers, Runnable stop) {
     /// For work that mostly waits. Closing the queue interrupts it.
     public static QueueThreads virtual(String name) {
         var threads = Thread.ofVirtual().name(name).factory();
@@ -60,21 +50,5 @@ public final class QueueThreads {
         } finally {
             clock.endWork();
         }
-    }
-
-    String name() {
-        return name;
-    }
-
-    Timers timers() {
-        return timers;
-    }
-
-    void start(Runnable worker) {
-        workers.execute(worker);
-    }
-
-    void stop() {
-        stop.run();
     }
 }

@@ -87,7 +87,7 @@ public final class WorkQueue<K> implements AutoCloseable {
         }
     }
 
-    /// Takes back all additions of the key, and forgets its failures.
+    /// Cancels all additions of the key, and forgets its failures.
     public synchronized void remove(K key) {
         if (waiting.remove(key) != null) {
             observer.dropped(1);
@@ -97,7 +97,7 @@ public final class WorkQueue<K> implements AutoCloseable {
         failures.remove(key);
     }
 
-    /// Adds the keys that have failed, and begins their backoffs anew.
+    /// Adds the keys that have failed, and resets their backoffs.
     public synchronized void forgetFailures() {
         failures.keySet().forEach(this::add);
         failures.clear();
@@ -120,7 +120,7 @@ public final class WorkQueue<K> implements AutoCloseable {
         observer.dropped(waiting.size());
         waiting.clear();
         timers.cancelAll();
-        threads.stop();
+        threads.stop().run();
     }
 
     private boolean enqueue(K key) {
@@ -136,7 +136,7 @@ public final class WorkQueue<K> implements AutoCloseable {
         int wanted = Math.min(maxWorkers, waiting.size() + processing.size());
         for (; !paused && workers < wanted; workers++) {
             gate.countWorkers(1);
-            threads.start(this::work);
+            threads.workers().execute(this::work);
         }
     }
 

@@ -26,7 +26,7 @@ public final class DeltaBase {
     /// After a part of this length, the text probably goes on like the base behind that part.
     private static final int LONG_PART = 48;
 
-    /// The search takes larger steps each time it has passed this many bytes in vain.
+    /// The search takes larger steps each time it passes this many bytes without a match.
     private static final int PATIENCE = 256;
 
     private final byte[] text;

@@ -50,7 +50,7 @@ public final class ObjectText {
         return known;
     }
 
-    /// Lets go of the whole text.
+    /// Releases the whole text.
     ///
     /// @param compact the same text, in memory
     public void keepAs(IndirectText compact) {

@@ -6,16 +6,22 @@ import io.leme.machinery.codec.JsonText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// One line of the table of defaults.
 ///
 /// @param path field names from the structure down to the field
-/// @param source the default value
+/// @param source returns the default value for a structure
 /// @param condition when the default applies
 /// @param replaces present values that the default replaces
-record DefaultRule(List<String> path, Source source, Condition condition, Replaces replaces) {
+record DefaultRule(
+        List<String> path,
+        UnaryOperator<JsonNode> source,
+        Predicate<JsonNode> condition,
+        Replaces replaces) {
     DefaultRule {
         path = List.copyOf(path);
     }
@@ -31,53 +37,25 @@ record DefaultRule(List<String> path, Source source, Condition condition, Replac
         ANYTHING
     }
 
-    /// The source of the value.
-    sealed interface Source {
-        record Constant(JsonNode value) implements Source {}
-
-        record SameAs(List<String> path) implements Source {}
-    }
-
-    /// When a default applies.
-    sealed interface Condition {
-        record Always() implements Condition {}
-
-        record Present(List<String> path, boolean expected) implements Condition {}
-
-        record OneOf(String field, List<String> values) implements Condition {}
-
-        record NoneBeside(List<String> fields) implements Condition {}
-    }
-
     /// @throws IllegalArgumentException for an invalid line
     static DefaultRule parse(String line) {
         String[] words = line.strip().split(" ");
-        Source source =
-                words[1].startsWith("=")
-                        ? new Source.SameAs(path(words[1].substring(1)))
-                        : new Source.Constant(json(words[1]));
-        Condition condition =
-                words.length < 4 ? new Condition.Always() : condition(words[2], words[3]);
-        return new DefaultRule(path(words[0]), source, condition, replaces(words));
+        Predicate<JsonNode> condition =
+                words.length < 4 ? _ -> true : condition(words[2], words[3]);
+        return new DefaultRule(path(words[0]), source(words[1]), condition, replaces(words));
     }
 
     /// Sets the default if the field is unset and the condition holds. The structures on the path
     /// must exist.
     void apply(ObjectNode object) {
         JsonNode owner = at(object, path.subList(0, path.size() - 1));
-        if (!(owner instanceof ObjectNode target) || !holds(object)) {
-            return;
-        }
-        if (!isUnset(target.path(path.getLast()))) {
-            return;
-        }
-        JsonNode value =
-                switch (source) {
-                    case Source.Constant(JsonNode constant) -> constant;
-                    case Source.SameAs(List<String> from) -> at(object, from);
-                };
-        if (!value.isMissingNode()) {
-            target.set(path.getLast(), value.deepCopy());
+        if (owner instanceof ObjectNode target
+                && condition.test(object)
+                && isUnset(target.path(path.getLast()))) {
+            JsonNode value = source.apply(object);
+            if (!value.isMissingNode()) {
+                target.set(path.getLast(), value.deepCopy());
+            }
         }
     }
 
@@ -92,23 +70,6 @@ record DefaultRule(List<String> path, Source source, Condition condition, Replac
                 };
     }
 
-    private boolean holds(ObjectNode object) {
-        return switch (condition) {
-            case Condition.Always _ -> true;
-            case Condition.Present(List<String> other, boolean expected) ->
-                    at(object, other).isMissingNode() != expected;
-            case Condition.OneOf(String field, List<String> values) ->
-                    values.contains(object.path(field).asText(""));
-            case Condition.NoneBeside(List<String> fields) -> {
-                boolean onlyListed = true;
-                for (Iterator<String> names = object.fieldNames(); names.hasNext(); ) {
-                    onlyListed &= fields.contains(names.next());
-                }
-                yield onlyListed;
-            }
-        };
-    }
-
     private static JsonNode at(JsonNode object, List<String> path) {
         JsonNode node = object;
         for (String name : path) {
@@ -117,18 +78,31 @@ record DefaultRule(List<String> path, Source source, Condition condition, Replac
         return node;
     }
 
-    private static Condition condition(String word, String operand) {
-        int equals = operand.indexOf('=');
+    private static Predicate<JsonNode> condition(String word, String operand) {
+        String[] sides = operand.split("=", 2);
         return switch (word) {
-            case "if" ->
-                    equals < 0
-                            ? new Condition.Present(path(operand), true)
-                            : new Condition.OneOf(
-                                    operand.substring(0, equals),
-                                    list(operand.substring(equals + 1)));
-            case "unless" -> new Condition.Present(path(operand), false);
-            case "unless-other-than" -> new Condition.NoneBeside(list(operand));
+            case "if" -> sides.length == 1 ? has(path(operand)) : isOneOf(sides[0], list(sides[1]));
+            case "unless" -> has(path(operand)).negate();
+            case "unless-other-than" -> hasOnly(list(operand));
             default -> throw new IllegalArgumentException("no such condition: " + word);
+        };
+    }
+
+    private static Predicate<JsonNode> has(List<String> path) {
+        return object -> !at(object, path).isMissingNode();
+    }
+
+    private static Predicate<JsonNode> isOneOf(String field, List<String> values) {
+        return object -> values.contains(object.path(field).asText(""));
+    }
+
+    private static Predicate<JsonNode> hasOnly(List<String> fields) {
+        return object -> {
+            boolean onlyListed = true;
+            for (Map.Entry<String, JsonNode> field : object.properties()) {
+                onlyListed &= fields.contains(field.getKey());
+            }
+            return onlyListed;
         };
     }
 
@@ -151,9 +125,14 @@ record DefaultRule(List<String> path, Source source, Condition condition, Replac
         return Arrays.asList(dotted.split("\\."));
     }
 
-    private static JsonNode json(String text) {
+    private static UnaryOperator<JsonNode> source(String text) {
+        if (text.startsWith("=")) {
+            List<String> other = path(text.substring(1));
+            return object -> at(object, other);
+        }
         try {
-            return JsonText.parseAny(text.getBytes(StandardCharsets.UTF_8));
+            JsonNode constant = JsonText.parseAny(text.getBytes(StandardCharsets.UTF_8));
+            return _ -> constant;
         } catch (IOException broken) {
             throw new IllegalArgumentException("not JSON: " + text, broken);
         }

@@ -29,9 +29,15 @@ final class ManagedFieldsEntries {
             return stored(live);
         }
         boolean reset = sent.size() == 1 && sent.path(0).isEmpty();
-        List<ManagedFieldsEntry> read = new ArrayList<>();
-        sent.forEach(entry -> ManagedFieldsEntry.parse(entry).ifPresent(read::add));
+        List<ManagedFieldsEntry> read = valid(sent);
         return reset || read.size() == sent.size() ? read : stored(live);
+    }
+
+    /// The entries that can be parsed, in a list that the caller may change.
+    static List<ManagedFieldsEntry> valid(JsonNode entries) {
+        List<ManagedFieldsEntry> owners = new ArrayList<>();
+        entries.forEach(entry -> ManagedFieldsEntry.parse(entry).ifPresent(owners::add));
+        return owners;
     }
 
     /// @param live as it was read from the store

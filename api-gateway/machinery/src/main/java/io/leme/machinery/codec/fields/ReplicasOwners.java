@@ -26,7 +26,7 @@ public record ReplicasOwners(Map<String, List<String>> paths) {
     /// @param workload entries of the workload
     public ArrayNode toScale(JsonNode workload) {
         List<ManagedFieldsEntry> owners = new ArrayList<>();
-        for (ManagedFieldsEntry each : parse(workload)) {
+        for (ManagedFieldsEntry each : ManagedFieldsEntries.valid(workload)) {
             if (ownsReplicas(each)) {
                 owners.add(named(each, SCALE_VERSION, each.time(), SCALE_PATH));
             }
@@ -41,16 +41,12 @@ public record ReplicasOwners(Map<String, List<String>> paths) {
     /// @param scale entries of the scale after it
     /// @param apiVersion in which new entries name the number; has a path
     public ArrayNode toWorkload(JsonNode workload, JsonNode scale, String apiVersion) {
-        List<ManagedFieldsEntry> added = new ArrayList<>(parse(scale));
+        List<ManagedFieldsEntry> added = ManagedFieldsEntries.valid(scale);
         added.removeIf(each -> !each.fields().has(SCALE_PATH));
         List<ManagedFieldsEntry> owners = new ArrayList<>();
-        for (ManagedFieldsEntry each : parse(workload)) {
-            if (!ownsReplicas(each)) {
-                owners.add(each);
-                continue;
-            }
+        for (ManagedFieldsEntry each : ManagedFieldsEntries.valid(workload)) {
             ManagedFieldsEntry inScale = named(each, SCALE_VERSION, each.time(), SCALE_PATH);
-            if (added.removeIf(inScale::isSameAs)) {
+            if (!ownsReplicas(each) || added.removeIf(inScale::isSameAs)) {
                 owners.add(each);
                 continue;
             }
@@ -81,12 +77,6 @@ public record ReplicasOwners(Map<String, List<String>> paths) {
                 time,
                 owner.subresource(),
                 FieldSet.of(path));
-    }
-
-    private static List<ManagedFieldsEntry> parse(JsonNode entries) {
-        List<ManagedFieldsEntry> owners = new ArrayList<>();
-        entries.forEach(entry -> ManagedFieldsEntry.parse(entry).ifPresent(owners::add));
-        return owners;
     }
 
     private static ArrayNode toJson(List<ManagedFieldsEntry> owners) {

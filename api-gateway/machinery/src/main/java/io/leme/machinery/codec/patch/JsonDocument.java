@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonEquality;
+import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.syntax.TreeMeter;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,9 @@ final class JsonDocument {
     /// Limits the work of a patch that moves a large value up and down many times.
     private static final int MAX_PLACED_VALUES = 5_000_000;
 
+    private final TreeMeter meter = new TreeMeter();
     private JsonNode root;
+    private long copiedBytes;
     private int placedValues;
 
     JsonDocument(JsonNode root) {
@@ -29,7 +33,7 @@ final class JsonDocument {
     /// Kubernetes uses, but an absent object or element of a list is an error.
     ///
     /// @param operation for the error text
-    JsonNode get(JsonPointer path, String operation) {
+    private JsonNode get(JsonPointer path, String operation) {
         if (path.isRoot()) {
             return root;
         }
@@ -42,6 +46,36 @@ final class JsonDocument {
     }
 
     void add(JsonPointer path, JsonNode value, String operation) {
+        requireShallow(path, value);
+        put(path, value, operation);
+    }
+
+    void move(JsonPointer from, JsonPointer path) {
+        if (from.isAncestorOf(path)) {
+            throw new PatchConflictException(
+                    "move operation does not apply: can't move " + from + " into itself");
+        }
+        JsonNode value = remove(from, "move");
+        if (path.parts().size() > from.parts().size()) {
+            requireShallow(path, value);
+        }
+        put(path, value, "move");
+    }
+
+    void copy(JsonPointer from, JsonPointer path) {
+        JsonNode value = meter.copy(get(from, "copy"));
+        add(path, value, "copy");
+        copiedBytes += JsonText.compact(value).length;
+        if (copiedBytes > JsonPatch.MAX_COPIED_BYTES) {
+            throw ApiErrors.tooLarge(
+                    "Unable to complete the copy, the accumulated size increase of copy is "
+                            + copiedBytes
+                            + ", exceeding the limit "
+                            + JsonPatch.MAX_COPIED_BYTES);
+        }
+    }
+
+    private void put(JsonPointer path, JsonNode value, String operation) {
         if (path.isRoot()) {
             throw missing(path, operation);
         }
@@ -75,12 +109,13 @@ final class JsonDocument {
 
     /// Sets a field that is absent too, as the library does that Kubernetes uses.
     void replace(JsonPointer path, JsonNode value) {
+        requireShallow(path, value);
         if (path.isRoot()) {
             root = value;
         } else if (parent(path, "replace") instanceof ArrayNode array) {
             array.set(index(array, path, "replace", array.size() - 1), value);
         } else {
-            add(path, value, "replace");
+            put(path, value, "replace");
         }
     }
 
@@ -94,7 +129,7 @@ final class JsonDocument {
     /// Checks that a value would not be nested too deeply at a path.
     ///
     /// @throws io.leme.machinery.meta.status.ApiException BadRequest, RequestEntityTooLarge
-    void requireShallow(JsonPointer path, JsonNode value) {
+    private void requireShallow(JsonPointer path, JsonNode value) {
         if (path.parts().size() + depth(value) > JsonPatch.MAX_DEPTH) {
             throw ApiErrors.badRequest("error decoding patch: exceeded max depth");
         }

@@ -4,17 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.syntax.JsonSyntax;
-import io.leme.machinery.codec.syntax.TreeMeter;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// A JSON patch (RFC 6902): operations that are applied in order, all or none.
 ///
 /// @param operations at most [#MAX_OPERATIONS]
-record JsonPatch(List<Operation> operations) implements ObjectPatch {
+record JsonPatch(List<Consumer<JsonDocument>> operations) implements ObjectPatch {
     static final int MAX_OPERATIONS = 10_000;
 
     /// Limit of the bytes that all `copy` operations add together.
@@ -26,21 +24,6 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
 
     JsonPatch {
         operations = List.copyOf(operations);
-    }
-
-    /// One operation.
-    sealed interface Operation {
-        record Add(JsonPointer path, JsonNode value) implements Operation {}
-
-        record Remove(JsonPointer path) implements Operation {}
-
-        record Replace(JsonPointer path, JsonNode value) implements Operation {}
-
-        record Move(JsonPointer from, JsonPointer path) implements Operation {}
-
-        record Copy(JsonPointer from, JsonPointer path) implements Operation {}
-
-        record Test(JsonPointer path, JsonNode value) implements Operation {}
     }
 
     /// @throws io.leme.machinery.meta.status.ApiException BadRequest, Invalid,
@@ -59,27 +42,14 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
                     "The allowed maximum operations in a JSON patch is %s, got %s"
                             .formatted(MAX_OPERATIONS, list.size()));
         }
-
-        List<Operation> operations = new ArrayList<>();
-        list.forEach(each -> operations.add(operation(each)));
-        return new JsonPatch(operations);
+        return new JsonPatch(list.valueStream().map(JsonPatch::operation).toList());
     }
 
     @Override
     public ObjectNode apply(ObjectNode current) {
         JsonDocument document = new JsonDocument(current.deepCopy());
-        var meter = new TreeMeter();
-        long copied = 0;
-        for (Operation operation : operations) {
-            copied += run(operation, document, meter);
-            if (copied > MAX_COPIED_BYTES) {
-                throw ApiErrors.tooLarge(
-                        """
-                        Unable to complete the copy, the accumulated size increase of copy is %s, \
-                        exceeding the limit %s\
-                        """
-                                .formatted(copied, MAX_COPIED_BYTES));
-            }
+        for (Consumer<JsonDocument> operation : operations) {
+            operation.accept(document);
         }
         if (document.root() instanceof ObjectNode object) {
             return object;
@@ -88,56 +58,23 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
         throw new PatchConflictException("the patch does not leave an object");
     }
 
-    /// @return the bytes that a copy added, else 0
-    private static long run(Operation operation, JsonDocument document, TreeMeter meter) {
-        switch (operation) {
-            case Operation.Add(JsonPointer path, JsonNode value) ->
-                    add(document, path, value.deepCopy(), "add");
-            case Operation.Remove(JsonPointer path) -> document.remove(path, "remove");
-            case Operation.Replace(JsonPointer path, JsonNode value) -> {
-                document.requireShallow(path, value);
-                document.replace(path, value.deepCopy());
-            }
-            case Operation.Move(JsonPointer from, JsonPointer path) -> {
-                if (from.isAncestorOf(path)) {
-                    throw new PatchConflictException(
-                            "move operation does not apply: can't move " + from + " into itself");
-                }
-                JsonNode value = document.remove(from, "move");
-                if (path.parts().size() > from.parts().size()) {
-                    document.requireShallow(path, value);
-                }
-                document.add(path, value, "move");
-            }
-            case Operation.Copy(JsonPointer from, JsonPointer path) -> {
-                JsonNode value = meter.copy(document.get(from, "copy"));
-                add(document, path, value, "copy");
-                return JsonText.compact(value).length;
-            }
-            case Operation.Test(JsonPointer path, JsonNode value) -> document.test(path, value);
-        }
-        return 0;
-    }
-
-    private static void add(
-            JsonDocument document, JsonPointer path, JsonNode value, String operation) {
-        document.requireShallow(path, value);
-        document.add(path, value, operation);
-    }
-
-    private static Operation operation(JsonNode json) {
+    private static Consumer<JsonDocument> operation(JsonNode json) {
         if (!json.isObject() && !json.isNull()) {
             throw ApiErrors.badRequest(
                     PatchReader.UNREADABLE + JsonSyntax.wrongType(json, "handlers.jsonPatchOp"));
         }
         String name = json.path("op").asText("unknown");
+        JsonPointer path = path(json, "path");
+        JsonPointer from = name.equals("move") || name.equals("copy") ? path(json, "from") : path;
+        // Go clients omit a value that is null.
+        JsonNode value = json.has("value") ? json.get("value") : NullNode.instance;
         return switch (name) {
-            case "add" -> new Operation.Add(path(json, "path"), value(json));
-            case "remove" -> new Operation.Remove(path(json, "path"));
-            case "replace" -> new Operation.Replace(path(json, "path"), value(json));
-            case "move" -> new Operation.Move(path(json, "from"), path(json, "path"));
-            case "copy" -> new Operation.Copy(path(json, "from"), path(json, "path"));
-            case "test" -> new Operation.Test(path(json, "path"), value(json));
+            case "add" -> document -> document.add(path, value.deepCopy(), "add");
+            case "remove" -> document -> document.remove(path, "remove");
+            case "replace" -> document -> document.replace(path, value.deepCopy());
+            case "move" -> document -> document.move(from, path);
+            case "copy" -> document -> document.copy(from, path);
+            case "test" -> document -> document.test(path, value);
             default -> throw ApiErrors.notApplicable();
         };
     }
@@ -148,10 +85,5 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
             throw ApiErrors.notApplicable();
         }
         return JsonPointer.parse(path.asText());
-    }
-
-    /// Go clients omit a value that is null.
-    private static JsonNode value(JsonNode json) {
-        return json.has("value") ? json.get("value") : NullNode.instance;
     }
 }

@@ -83,6 +83,6 @@ record MergeKeyList(String key, @Nullable ObjectSchema element) {
         }
 
         throw ApiErrors.badRequest(
-                "invalid strategic merge patch format: a list element is no " + "object");
+                "invalid strategic merge patch format: a list element is no object");
     }
 }

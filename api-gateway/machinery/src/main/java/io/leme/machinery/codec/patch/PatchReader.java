@@ -1,6 +1,5 @@
 package io.leme.machinery.codec.patch;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
@@ -9,8 +8,6 @@ import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.SchemaCatalog;
 import io.leme.machinery.codec.syntax.JsonParsers;
 import io.leme.machinery.codec.syntax.JsonSyntax;
-import io.leme.machinery.codec.syntax.TreeReader;
-import io.leme.machinery.codec.syntax.WellFormedJson;
 import io.leme.machinery.codec.syntax.WholeNumbers;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -61,9 +58,7 @@ public record PatchReader(SchemaCatalog schemas) {
 
     /// Parses the body of a JSON patch, a merge patch or a strategic merge patch.
     public static JsonNode document(byte[] body) throws IOException {
-        try (JsonParser parser = PARSERS.of(WellFormedJson.of(body))) {
-            return TreeReader.read(parser, Set.of()).tree();
-        }
+        return PARSERS.read(body, Set.of()).tree();
     }
 
     /// The type of a patch.

@@ -31,13 +31,13 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
     private static final String ELEMENT_ORDER = "$setElementOrder/";
     private static final List<String> TYPE_FIELDS = List.of("kind", "apiVersion");
 
-    /// The type in the patch is ignored, as in Kubernetes: clients patch `scale` with the kind of
-    /// the workload.
     @Override
     public Optional<JsonNode> document() {
         return Optional.of(patch);
     }
 
+    /// The type in the patch is ignored, as in Kubernetes: clients patch `scale` with the kind of
+    /// the workload.
     @Override
     public ObjectNode apply(ObjectNode current) {
         ObjectNode change = patch.deepCopy();
@@ -71,21 +71,14 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
     static ObjectNode mergeObject(
             ObjectNode target, ObjectNode change, @Nullable ObjectSchema known) {
         JsonNode directive = change.remove(DIRECTIVE);
-        if (directive != null) {
-            switch (directive.asText()) {
-                case "replace" -> {
-                    return withoutDirectives(change);
-                }
-                case "delete" -> {
-                    return JsonNodeFactory.instance.objectNode();
-                }
-                case "merge" -> {
-                    // `merge` is the default.
-                }
+        if (directive != null && !directive.asText().equals("merge")) {
+            return switch (directive.asText()) {
+                case "replace" -> withoutDirectives(change);
+                case "delete" -> JsonNodeFactory.instance.objectNode();
                 default ->
                         throw ApiErrors.badRequest(
                                 "Unknown patch type found: " + directive.asText());
-            }
+            };
         }
         retainKeys(target, change);
         deleteFromLists(target, change);
@@ -179,13 +172,7 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
             if (target.get(entry.getKey()) instanceof ArrayNode list) {
                 Set<String> gone = new LinkedHashSet<>();
                 entry.getValue().forEach(value -> gone.add(JsonEquality.key(value)));
-                ArrayNode left = JsonNodeFactory.instance.arrayNode();
-                list.forEach(value -> {
-                    if (!gone.contains(JsonEquality.key(value))) {
-                        left.add(value);
-                    }
-                });
-                target.set(entry.getKey(), left);
+                list.removeIf(value -> gone.contains(JsonEquality.key(value)));
             }
         }
     }

@@ -9,23 +9,20 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Schemas of the built-in kinds, created from protobuf descriptors on first use.
 ///
-/// Threads: any. Concurrent threads may create a schema twice; the results are equal.
+/// Threads: any.
 public final class ProtobufSchemas implements SchemaCatalog {
-    private final KubernetesDescriptors descriptors;
-    private final JsonFieldTags facts;
+    private final KubernetesDescriptors descriptors = new KubernetesDescriptors();
+    private final JsonFieldTags facts = JsonFieldTags.load();
     private final Map<String, MessageSchema> schemas = new ConcurrentHashMap<>();
 
     /// The schemas that were found, because each request looks up its kind several times.
     private final Map<GroupVersionKind, MessageSchema> found = new ConcurrentHashMap<>();
 
-    private ProtobufSchemas(KubernetesDescriptors descriptors, JsonFieldTags facts) {
-        this.descriptors = descriptors;
-        this.facts = facts;
-    }
+    private ProtobufSchemas() {}
 
     /// Reads the tables that are built into this program.
     public static ProtobufSchemas load() {
-        return new ProtobufSchemas(new KubernetesDescriptors(), JsonFieldTags.load());
+        return new ProtobufSchemas();
     }
 
     @Override
@@ -46,14 +43,8 @@ public final class ProtobufSchemas implements SchemaCatalog {
 
     /// The schema of a nested message.
     MessageSchema schema(Descriptor message) {
-        MessageSchema known = schemas.get(message.getFullName());
-        if (known != null) {
-            return known;
-        }
-
-        MessageSchema made = new MessageSchema(message, this);
-        schemas.put(message.getFullName(), made);
-        return made;
+        return schemas.computeIfAbsent(
+                message.getFullName(), _ -> new MessageSchema(message, this));
     }
 
     boolean isAtomic(Descriptor message) {

@@ -1,8 +1,9 @@
 package io.leme.machinery.codec.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.ArrayList;
+import io.leme.machinery.meta.TextList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 /// It defines the fields and their ownership. Values are validated later against the OpenAPI schema
 /// itself, because errors of custom kinds have the wording of OpenAPI validation.
 public final class StructuralSchema implements ObjectSchema {
+    private static final JsonNode NO_SCHEMA = MissingNode.getInstance();
     private static final String PRESERVED = "x-kubernetes-preserve-unknown-fields";
 
     private final String name;
@@ -31,7 +33,7 @@ public final class StructuralSchema implements ObjectSchema {
     /// @param metadata schema of `metadata`, which all kinds share
     public static StructuralSchema of(String name, JsonNode openApi, ObjectSchema metadata) {
         Map<String, FieldSchema> fields = properties(name, openApi, metadata);
-        addMetadata(fields, metadata);
+        fields.put("metadata", field("metadata", new FieldType.Structure(metadata), NO_SCHEMA));
         return new StructuralSchema(name, openApi, fields);
     }
 
@@ -66,16 +68,7 @@ public final class StructuralSchema implements ObjectSchema {
         for (Map.Entry<String, JsonNode> each : openApi.path("properties").properties()) {
             String field = each.getKey();
             JsonNode node = each.getValue();
-            FieldType type = type(name + "." + field, node, metadata);
-            fields.put(
-                    field,
-                    new FieldSchema(
-                            field,
-                            type,
-                            FieldSchema.MergeRule.REPLACE,
-                            ownership(node, type),
-                            node.path("default").asText(""),
-                            true));
+            fields.put(field, field(field, type(name + "." + field, node, metadata), node));
         }
         return fields;
     }
@@ -108,30 +101,16 @@ public final class StructuralSchema implements ObjectSchema {
     private static StructuralSchema embedded(String name, JsonNode node, ObjectSchema metadata) {
         Map<String, FieldSchema> fields = properties(name, node, metadata);
         for (String field : List.of("apiVersion", "kind")) {
-            fields.putIfAbsent(
-                    field,
-                    new FieldSchema(
-                            field,
-                            new FieldType.Anything(),
-                            FieldSchema.MergeRule.REPLACE,
-                            new OwnershipGranularity.Whole(),
-                            "",
-                            true));
+            fields.putIfAbsent(field, field(field, new FieldType.Anything(), NO_SCHEMA));
         }
-        addMetadata(fields, metadata);
+        fields.put("metadata", field("metadata", new FieldType.Structure(metadata), NO_SCHEMA));
         return new StructuralSchema(name, node, fields);
     }
 
-    private static void addMetadata(Map<String, FieldSchema> fields, ObjectSchema metadata) {
-        fields.put(
-                "metadata",
-                new FieldSchema(
-                        "metadata",
-                        new FieldType.Structure(metadata),
-                        FieldSchema.MergeRule.REPLACE,
-                        new OwnershipGranularity.ByField(),
-                        "",
-                        true));
+    private static FieldSchema field(String name, FieldType type, JsonNode node) {
+        String absent = node.path("default").asText("");
+        return new FieldSchema(
+                name, type, FieldSchema.MergeRule.REPLACE, ownership(node, type), absent, true);
     }
 
     /// The schema of the elements of a list. A list that preserves unknown fields does so for its
@@ -145,11 +124,9 @@ public final class StructuralSchema implements ObjectSchema {
 
     private static OwnershipGranularity ownership(JsonNode node, FieldType type) {
         return switch (node.path("x-kubernetes-list-type").asText("")) {
-            case "map" -> {
-                List<String> keys = new ArrayList<>();
-                node.path("x-kubernetes-list-map-keys").forEach(key -> keys.add(key.asText("")));
-                yield new OwnershipGranularity.ByKey(keys);
-            }
+            case "map" ->
+                    new OwnershipGranularity.ByKey(
+                            TextList.of(node.path("x-kubernetes-list-map-keys")));
             case "set" -> new OwnershipGranularity.ByValue();
             default -> {
                 boolean atomic = node.path("x-kubernetes-map-type").asText("").equals("atomic");

@@ -17,7 +17,8 @@ import java.util.Map;
 /// class. Typed clients send them too, so an object is the same whichever client wrote it.
 public final class ZeroValues {
     private static final String TABLE = "zero-values.txt";
-    private static final Map<String, List<Zero>> BY_MESSAGE = load();
+    private static final Map<String, List<Zero>> BY_MESSAGE =
+            parse(BundledText.read(ZeroValues.class, TABLE));
 
     private record Zero(String field, JsonNode value) {}
 
@@ -42,10 +43,6 @@ public final class ZeroValues {
         ObjectNode empty = JsonNodeFactory.instance.objectNode();
         fill(empty, schema);
         return empty;
-    }
-
-    private static Map<String, List<Zero>> load() {
-        return parse(BundledText.read(ZeroValues.class, TABLE));
     }
 
     private static Map<String, List<Zero>> parse(String table) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.BufferRecycler;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.core.util.RecyclerPool;
 import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Makes parsers for JSON whose field names come from clients.
@@ -46,6 +47,13 @@ public final class JsonParsers {
             factory = newFactory();
         }
         return current.createParser(text, offset, length);
+    }
+
+    /// Reads the JSON of a request with [TreeReader#read], after replacing invalid Unicode.
+    public TreeReader.Read read(byte[] body, Set<String> unknown) throws IOException {
+        try (JsonParser parser = of(WellFormedJson.of(body))) {
+            return TreeReader.read(parser, unknown);
+        }
     }
 
     private JsonFactory newFactory() {

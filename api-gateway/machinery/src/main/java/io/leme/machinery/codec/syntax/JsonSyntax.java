@@ -47,9 +47,12 @@ public final class JsonSyntax {
 
     /// The error for a whole text of the wrong JSON type.
     public static String wrongType(JsonNode value, String goType) {
-        String type =
-                value.isBoolean() ? "bool" : value.getNodeType().name().toLowerCase(Locale.ROOT);
-        return "json: cannot unmarshal " + type + " into Go value of type " + goType;
+        return "json: cannot unmarshal " + typeName(value) + " into Go value of type " + goType;
+    }
+
+    /// The JSON type of a value, as the errors of Go's decoder name it.
+    public static String typeName(JsonNode value) {
+        return value.isBoolean() ? "bool" : value.getNodeType().name().toLowerCase(Locale.ROOT);
     }
 
     private void value(int depth) throws IOException {

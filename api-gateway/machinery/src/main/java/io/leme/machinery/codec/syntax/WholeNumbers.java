@@ -36,10 +36,11 @@ public final class WholeNumbers {
     /// A whole number in the node that the parser makes of an integer, so that equal numbers are
     /// equal. Any other value is returned as it is.
     public static JsonNode asInteger(JsonNode value) {
-        if (!isWhole(value)) {
-            return value;
-        }
-        long number = value.longValue();
+        return isWhole(value) ? of(value.longValue()) : value;
+    }
+
+    /// The node that the JSON parser creates for this number: an `IntNode` if it fits.
+    public static JsonNode of(long number) {
         return number == (int) number ? IntNode.valueOf((int) number) : LongNode.valueOf(number);
     }
 

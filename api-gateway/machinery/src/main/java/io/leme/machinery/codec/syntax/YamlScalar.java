@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BigIntegerNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
@@ -36,11 +34,6 @@ public final class YamlScalar {
             Pattern.compile(
                     "([-+]?)(?:0[xX]([0-9a-fA-F]+)|0[bB]([01]+)|0[oO]?([0-7]+)|(0|[1-9][0-9]*))");
     private static final int MAX_DIGITS = 1000;
-
-    private static final int HEXADECIMAL = 16;
-    private static final int BINARY = 2;
-    private static final int OCTAL = 8;
-    private static final int DECIMAL = 10;
 
     private YamlScalar() {}
 
@@ -84,11 +77,8 @@ public final class YamlScalar {
         if (NULLS.contains(text)) {
             return NullNode.instance;
         }
-        if (TRUE.contains(text)) {
-            return BooleanNode.TRUE;
-        }
-        if (FALSE.contains(text)) {
-            return BooleanNode.FALSE;
+        if (TRUE.contains(text) || FALSE.contains(text)) {
+            return BooleanNode.valueOf(TRUE.contains(text));
         }
         if (INFINITE.matcher(text).matches()) {
             throw new IOException("json: unsupported value: " + text);
@@ -108,7 +98,7 @@ public final class YamlScalar {
         }
         var whole = WHOLE.matcher(digits);
         if (whole.matches()) {
-            int[] bases = {HEXADECIMAL, BINARY, OCTAL, DECIMAL};
+            int[] bases = {16, 2, 8, 10};
             for (int i = 0; i < bases.length; i++) {
                 String group = whole.group(i + 2);
                 if (group != null) {
@@ -130,11 +120,8 @@ public final class YamlScalar {
     }
 
     private static JsonNode whole(BigInteger value) {
-        if (value.bitLength() < Integer.SIZE) {
-            return IntNode.valueOf(value.intValue());
-        }
         return value.bitLength() < Long.SIZE
-                ? LongNode.valueOf(value.longValue())
+                ? WholeNumbers.of(value.longValue())
                 : BigIntegerNode.valueOf(value);
     }
 

@@ -87,7 +87,7 @@ public final class SettledParts {
         add(key(node, other, step, type));
     }
 
-    /// Forgets all parts, and so lets go of their types.
+    /// Forgets all parts, and so releases their types.
     public synchronized void clear() {
         old = Set.of();
         young = ConcurrentHashMap.newKeySet();

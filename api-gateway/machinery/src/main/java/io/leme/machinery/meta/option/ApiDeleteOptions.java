@@ -3,6 +3,7 @@ package io.leme.machinery.meta.option;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.ArrayList;
@@ -121,13 +122,11 @@ public record ApiDeleteOptions(
     ///
     /// @throws ApiException Invalid
     public static ApiDeleteOptions fromBody(ObjectNode body) {
-        List<String> stages = new ArrayList<>();
-        body.path("dryRun").forEach(stage -> stages.add(stage.asText("")));
         JsonNode grace = body.path("gracePeriodSeconds");
         JsonNode orphan = body.path("orphanDependents");
         JsonNode policy = body.path("propagationPolicy");
         return new Sent(
-                        stages,
+                        TextList.of(body.path("dryRun")),
                         Preconditions.fromBody(body.path("preconditions")),
                         grace.isNumber() ? Optional.of(grace.asLong()) : Optional.empty(),
                         orphan.isBoolean() ? Optional.of(orphan.asBoolean()) : Optional.empty(),
@@ -147,7 +146,7 @@ public record ApiDeleteOptions(
         ApiDeleteOptions checked() {
             List<FieldError> errors = new ArrayList<>();
             policy.ifPresent(text -> checkPolicy(text, errors));
-            boolean dry = DryRun.read(dryRun, errors);
+            boolean dry = WriteOptions.readDryRun(dryRun, errors);
             if (ignoresReadErrors) {
                 refuseIf(policy.isPresent(), "propagationPolicy", errors);
                 refuseIf(orphan.isPresent(), "orphanDependents", errors);

@@ -32,33 +32,27 @@ public record ListOptions(
         boolean allowWatchBookmarks,
         Optional<Boolean> sendInitialEvents) {
     /// All objects, most recent, in one page.
-    public static final ListOptions ALL =
-            new ListOptions(
-                    LabelSelector.EVERYTHING,
-                    FieldSelector.EVERYTHING,
-                    "",
-                    ResourceVersionMatch.UNSET,
-                    0,
-                    "",
-                    Optional.empty(),
-                    false,
-                    Optional.empty());
+    public static final ListOptions ALL = of(LabelSelector.EVERYTHING, "", false);
 
     /// All objects in one page from the cache, which may be behind the store.
-    public static final ListOptions ALL_FROM_MEMORY =
-            new ListOptions(
-                    LabelSelector.EVERYTHING,
-                    FieldSelector.EVERYTHING,
-                    "0",
-                    ResourceVersionMatch.UNSET,
-                    0,
-                    "",
-                    Optional.empty(),
-                    false,
-                    Optional.empty());
+    public static final ListOptions ALL_FROM_MEMORY = of(LabelSelector.EVERYTHING, "0", false);
 
     private static final String EXACT = "Exact";
     private static final String NOT_OLDER_THAN = "NotOlderThan";
+
+    /// The objects with these labels, in one page or in a watch without a timeout.
+    public static ListOptions of(LabelSelector labels, String resourceVersion, boolean bookmarks) {
+        return new ListOptions(
+                labels,
+                FieldSelector.EVERYTHING,
+                resourceVersion,
+                ResourceVersionMatch.UNSET,
+                0,
+                "",
+                Optional.empty(),
+                bookmarks,
+                Optional.empty());
+    }
 
     /// Parses the query of a list or deletecollection.
     ///
@@ -85,10 +79,9 @@ public record ListOptions(
         String match = query.text("resourceVersionMatch");
         boolean initialEventsSet = query.first("sendInitialEvents").isPresent();
         if (initialEventsSet && !match.equals(NOT_OLDER_THAN)) {
-            errors.add(
-                    forbiddenMatch(
-                            "sendInitialEvents requires setting resourceVersionMatch to "
-                                    + "NotOlderThan"));
+            forbidMatch(
+                    "sendInitialEvents requires setting resourceVersionMatch to NotOlderThan",
+                    errors);
         }
         if (!match.isEmpty()) {
             checkWatchMatch(query, match, initialEventsSet, errors);
@@ -116,14 +109,11 @@ public record ListOptions(
             QueryParameters query, String match, List<FieldError> errors) {
         String version = query.text("resourceVersion");
         if (version.isEmpty()) {
-            errors.add(
-                    forbiddenMatch(
-                            "resourceVersionMatch is forbidden unless resourceVersion is "
-                                    + "provided"));
+            forbidMatch(
+                    "resourceVersionMatch is forbidden unless resourceVersion is provided", errors);
         }
         if (!query.text("continue").isEmpty()) {
-            errors.add(
-                    forbiddenMatch("resourceVersionMatch is forbidden when continue is provided"));
+            forbidMatch("resourceVersionMatch is forbidden when continue is provided", errors);
         }
         if (!match.equals(EXACT) && !match.equals(NOT_OLDER_THAN)) {
             errors.add(
@@ -131,10 +121,9 @@ public record ListOptions(
                             "resourceVersionMatch", match, List.of(EXACT, NOT_OLDER_THAN, "")));
         }
         if (match.equals(EXACT) && version.equals("0")) {
-            errors.add(
-                    forbiddenMatch(
-                            "resourceVersionMatch \"exact\" is forbidden for resourceVersion "
-                                    + "\"0\""));
+            forbidMatch(
+                    "resourceVersionMatch \"exact\" is forbidden for resourceVersion \"0\"",
+                    errors);
         }
     }
 
@@ -144,10 +133,10 @@ public record ListOptions(
             boolean initialEventsSet,
             List<FieldError> errors) {
         if (!initialEventsSet) {
-            errors.add(
-                    forbiddenMatch(
-                            "resourceVersionMatch is forbidden for watch unless "
-                                    + "sendInitialEvents is provided"));
+            forbidMatch(
+                    "resourceVersionMatch is forbidden for watch unless "
+                            + "sendInitialEvents is provided",
+                    errors);
         }
         if (!match.equals(NOT_OLDER_THAN)) {
             errors.add(
@@ -155,8 +144,7 @@ public record ListOptions(
                             "resourceVersionMatch", match, List.of(NOT_OLDER_THAN)));
         }
         if (!query.text("continue").isEmpty()) {
-            errors.add(
-                    forbiddenMatch("resourceVersionMatch is forbidden when continue is provided"));
+            forbidMatch("resourceVersionMatch is forbidden when continue is provided", errors);
         }
     }
 
@@ -182,8 +170,8 @@ public record ListOptions(
         return options;
     }
 
-    private static FieldError forbiddenMatch(String why) {
-        return FieldError.forbidden("resourceVersionMatch", why);
+    private static void forbidMatch(String why, List<FieldError> errors) {
+        errors.add(FieldError.forbidden("resourceVersionMatch", why));
     }
 
     /// These options with a lifetime for the watch, unless they have one.

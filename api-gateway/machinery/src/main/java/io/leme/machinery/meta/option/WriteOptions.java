@@ -20,6 +20,8 @@ public record WriteOptions(
     public static final WriteOptions DEFAULT =
             new WriteOptions(false, "", FieldValidation.WARN, false);
 
+    private static final int MAX_MANAGER_BYTES = 128;
+    private static final int ASCII_END = 0x80;
     private static final String PATCH_OPTIONS = "PatchOptions";
 
     /// @param optionsKind `CreateOptions` or `UpdateOptions`, for the error text
@@ -53,8 +55,7 @@ public record WriteOptions(
     /// These options with a field manager derived from the user agent, if none was given.
     public WriteOptions managedBy(String userAgent) {
         return fieldManager.isEmpty()
-                ? new WriteOptions(
-                        dryRun, FieldManagerName.ofUserAgent(userAgent), fieldValidation, force)
+                ? new WriteOptions(dryRun, managerOf(userAgent), fieldValidation, force)
                 : this;
     }
 
@@ -79,8 +80,8 @@ public record WriteOptions(
     private static WriteOptions read(
             QueryParameters query, String optionsKind, List<FieldError> errors) {
         String manager = query.text("fieldManager");
-        FieldManagerName.check(manager, errors);
-        boolean dryRun = DryRun.read(query.all("dryRun"), errors);
+        checkManager(manager, errors);
+        boolean dryRun = readDryRun(query.all("dryRun"), errors);
         FieldValidation validation = FieldValidation.read(query.text("fieldValidation"), errors);
         if (!errors.isEmpty()) {
             throw ApiErrors.invalidOptions(optionsKind, errors);
@@ -88,54 +89,55 @@ public record WriteOptions(
         return new WriteOptions(dryRun, manager, validation, query.flag("force").orElse(false));
     }
 
-    /// The option `fieldManager`: the name under which a client owns fields.
-    static final class FieldManagerName {
-        private static final int MAX_BYTES = 128;
-        private static final int ASCII_END = 0x80;
+    /// Parses `dryRun`, a list of stages of which only `All` is valid. An empty text is invalid
+    /// too, so that a request with an empty `dryRun` is refused instead of executed.
+    static boolean readDryRun(List<String> stages, List<FieldError> errors) {
+        if (!stages.stream().allMatch("All"::equals)) {
+            var shown = FieldError.Verbatim.ofTexts(stages);
+            errors.add(FieldError.notSupported("dryRun", shown, List.of("All")));
+        }
+        return !stages.isEmpty();
+    }
 
-        private FieldManagerName() {}
+    /// @param errors receives an error for each invalid character, and one if the name is too long
+    private static void checkManager(String name, List<FieldError> errors) {
+        if (name.isEmpty()) {
+            return;
+        }
+        if (bytes(name) > MAX_MANAGER_BYTES) {
+            errors.add(FieldError.tooLong("fieldManager", MAX_MANAGER_BYTES));
+        }
+        int position = 0;
+        for (int character : name.codePoints().toArray()) {
+            if (!GoText.isPrintable(character)) {
+                errors.add(
+                        FieldError.invalid(
+                                "fieldManager",
+                                name,
+                                "invalid character U+%04X (at position %d)"
+                                        .formatted(character, position)));
+            }
+            position += bytes(Character.toString(character));
+        }
+    }
 
-        /// @param errors receives an error for each invalid character, and one if the name is too
-        ///   long
-        static void check(String name, List<FieldError> errors) {
-            if (name.isEmpty()) {
-                return;
-            }
-            if (bytes(name) > MAX_BYTES) {
-                errors.add(FieldError.tooLong("fieldManager", MAX_BYTES));
-            }
-            int position = 0;
-            for (int character : name.codePoints().toArray()) {
-                if (!GoText.isPrintable(character)) {
-                    errors.add(
-                            FieldError.invalid(
-                                    "fieldManager",
-                                    name,
-                                    "invalid character U+%04X (at position %d)"
-                                            .formatted(character, position)));
+    /// The default name: the program name of the `User-Agent`, without invalid characters.
+    private static String managerOf(String userAgent) {
+        StringBuilder name = new StringBuilder();
+        int bytes = 0;
+        for (int character : userAgent.split("/", 2)[0].codePoints().toArray()) {
+            if (GoText.isPrintable(character)) {
+                bytes += character < ASCII_END ? 1 : bytes(Character.toString(character));
+                if (bytes > MAX_MANAGER_BYTES) {
+                    break;
                 }
-                position += bytes(Character.toString(character));
+                name.appendCodePoint(character);
             }
         }
+        return name.toString();
+    }
 
-        /// The default name: the program name of the `User-Agent`, without invalid characters.
-        static String ofUserAgent(String userAgent) {
-            StringBuilder name = new StringBuilder();
-            int bytes = 0;
-            for (int character : userAgent.split("/", 2)[0].codePoints().toArray()) {
-                if (GoText.isPrintable(character)) {
-                    bytes += character < ASCII_END ? 1 : bytes(Character.toString(character));
-                    if (bytes > MAX_BYTES) {
-                        break;
-                    }
-                    name.appendCodePoint(character);
-                }
-            }
-            return name.toString();
-        }
-
-        private static int bytes(String text) {
-            return text.getBytes(StandardCharsets.UTF_8).length;
-        }
+    private static int bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// The feature gates of kube-apiserver in one release, from the generated table `feature-gates.txt`
 /// beside this class; its head explains the syntax.
 public final class GateTable {
-    /// How far a feature is.
+    /// The maturity of a feature.
     public enum Stage {
         /// A later release adds the gate.
         PRE_ALPHA,

@@ -3,6 +3,7 @@ package io.leme.machinery.meta.selector;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.TextList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,12 +58,7 @@ public record LabelSelector(List<LabelRequirement> requirements) {
 
     private static LabelRequirement requirement(JsonNode expression) {
         String key = expression.path("key").asText("");
-        Set<String> values =
-                expression
-                        .path("values")
-                        .valueStream()
-                        .map(value -> value.asText(""))
-                        .collect(Collectors.toSet());
+        Set<String> values = Set.copyOf(TextList.of(expression.path("values")));
         return switch (expression.path("operator").asText("")) {
             case "In" -> new LabelRequirement.In(key, values);
             case "NotIn" -> new LabelRequirement.NotIn(key, values);

@@ -13,30 +13,36 @@ import java.util.TreeSet;
 /// A recursive descent parser for label selectors, with the error texts of Kubernetes' parser.
 final class LabelSelectorParser {
     private static final String OPERATORS = "in, notin, =, ==, !=, gt, lt";
+    private static final String SYMBOLS = "=!(),><";
+    private static final String BLANKS = " \t\r\n";
 
-    private final List<SelectorLexer.Token> tokens;
+    private final String text;
     private int position;
 
+    /// The next word or symbol; empty at the end of the text.
+    private String next = "";
+
     LabelSelectorParser(String text) {
-        this.tokens = SelectorLexer.tokens(text);
+        this.text = text;
+        take();
     }
 
     LabelSelector parse() {
         List<LabelRequirement> requirements = new ArrayList<>();
-        while (!peek().isEnd()) {
-            if (!startsRequirement(peek())) {
-                throw found(peek(), ", expected: !, identifier, or 'end of string'");
+        while (!next.isEmpty()) {
+            if (!startsRequirement(next)) {
+                throw found(next, ", expected: !, identifier, or 'end of string'");
             }
             requirements.add(requirement());
-            SelectorLexer.Token separator = take();
-            if (separator.isEnd()) {
+            String separator = take();
+            if (separator.isEmpty()) {
                 break;
             }
-            if (!separator.is(",")) {
+            if (!separator.equals(",")) {
                 throw found(separator, ", expected: ',' or 'end of string'");
             }
-            if (!startsRequirement(peek())) {
-                throw found(peek(), ", expected: identifier after ','");
+            if (!startsRequirement(next)) {
+                throw found(next, ", expected: identifier after ','");
             }
         }
         requirements.sort(Comparator.comparing(LabelRequirement::key));
@@ -44,34 +50,30 @@ final class LabelSelectorParser {
     }
 
     private LabelRequirement requirement() {
-        boolean negated = peek().is("!");
+        boolean negated = next.equals("!");
         if (negated) {
             take();
         }
-        SelectorLexer.Token key = take();
-        if (!key.isWord()) {
+        String key = take();
+        if (!isWord(key)) {
             throw inRequirement(found(key, ", expected: identifier"));
         }
-        checkKey(key.text());
+        List<String> problems = NameRules.qualifiedName(key);
+        if (!problems.isEmpty()) {
+            throw invalid("<nil>", key, problems);
+        }
 
         if (negated) {
-            return negatedRequirement(key.text());
+            return new LabelRequirement.DoesNotExist(key);
         }
-        if (peek().isEnd() || peek().is(",")) {
-            return new LabelRequirement.Exists(key.text());
+        if (next.isEmpty() || next.equals(",")) {
+            return new LabelRequirement.Exists(key);
         }
-        return binary(key.text(), take());
+        return binary(key, take());
     }
 
-    private LabelRequirement negatedRequirement(String key) {
-        if (!peek().isEnd() && !peek().is(",")) {
-            throw found(peek(), ", expected: ',' or 'end of string'");
-        }
-        return new LabelRequirement.DoesNotExist(key);
-    }
-
-    private LabelRequirement binary(String key, SelectorLexer.Token operator) {
-        return switch (operator.text()) {
+    private LabelRequirement binary(String key, String operator) {
+        return switch (operator) {
             case "=", "==" -> new LabelRequirement.In(key, checked(key, exactValue()));
             case "!=" -> new LabelRequirement.NotIn(key, checked(key, exactValue()));
             case ">" -> new LabelRequirement.Compared(key, true, number(exactValue()));
@@ -83,61 +85,43 @@ final class LabelSelectorParser {
     }
 
     private Set<String> exactValue() {
-        if (peek().isEnd() || peek().is(",")) {
+        if (next.isEmpty() || next.equals(",")) {
             return Set.of("");
         }
 
-        SelectorLexer.Token value = take();
-        if (!value.isWord()) {
+        String value = take();
+        if (!isWord(value)) {
             throw inRequirement(found(value, ", expected: identifier"));
         }
-        return Set.of(value.text());
+        return Set.of(value);
     }
 
     private Set<String> values() {
-        SelectorLexer.Token open = take();
-        if (!open.is("(")) {
+        String open = take();
+        if (!open.equals("(")) {
             throw inRequirement(found(open, " expected: '('"));
         }
 
         Set<String> values = new TreeSet<>();
         boolean expectValue = true;
         while (true) {
-            SelectorLexer.Token token = take();
-            if (token.isWord() && expectValue) {
-                values.add(token.text());
+            String token = take();
+            if (isWord(token) && expectValue) {
+                values.add(token);
                 expectValue = false;
-            } else if (token.is(",")) {
-                addEmptyWhen(expectValue, values);
+            } else if (token.equals(",") || token.equals(")")) {
+                // An empty value may stand between two commas, or next to a parenthesis.
+                if (expectValue) {
+                    values.add("");
+                }
+                if (token.equals(")")) {
+                    return values;
+                }
                 expectValue = true;
-            } else if (token.is(")")) {
-                addEmptyWhen(expectValue, values);
-                return values;
             } else {
-                throw inRequirement(
-                        found(
-                                token,
-                                expectValue
-                                        ? ", expected: ',', ')' or identifier"
-                                        : ", expected: ',' or ')'"));
+                String expected = expectValue ? "',', ')' or identifier" : "',' or ')'";
+                throw inRequirement(found(token, ", expected: " + expected));
             }
-        }
-    }
-
-    /// An empty value may stand between two commas, or between a comma and a parenthesis.
-    private static void addEmptyWhen(boolean expected, Set<String> values) {
-        if (expected) {
-            values.add("");
-        }
-    }
-
-    private static void checkKey(String key) {
-        List<String> problems = NameRules.qualifiedName(key);
-        if (!problems.isEmpty()) {
-            throw inRequirement(
-                    ApiErrors.badRequest(
-                            FieldError.invalid("<nil>", key, String.join("; ", problems))
-                                    .toString()));
         }
     }
 
@@ -146,11 +130,7 @@ final class LabelSelectorParser {
         for (String value : new TreeSet<>(values)) {
             List<String> problems = NameRules.labelValue(value);
             if (!problems.isEmpty()) {
-                String path = "values[" + index + "][" + key + "]";
-                throw inRequirement(
-                        ApiErrors.badRequest(
-                                FieldError.invalid(path, value, String.join("; ", problems))
-                                        .toString()));
+                throw invalid("values[" + index + "][" + key + "]", value, problems);
             }
             index++;
         }
@@ -162,38 +142,50 @@ final class LabelSelectorParser {
         try {
             return Long.parseLong(value);
         } catch (NumberFormatException notANumber) {
-            throw inRequirement(
-                    ApiErrors.badRequest(
-                            FieldError.invalid(
-                                            "values[0]",
-                                            value,
-                                            "for 'Gt', 'Lt' operators, the value must be an "
-                                                    + "integer")
-                                    .toString()));
+            String why = "for 'Gt', 'Lt' operators, the value must be an integer";
+            throw invalid("values[0]", value, List.of(why));
         }
     }
 
-    private static boolean startsRequirement(SelectorLexer.Token token) {
-        return token.isWord() || token.is("!");
+    private static boolean startsRequirement(String token) {
+        return isWord(token) || token.equals("!");
     }
 
-    private SelectorLexer.Token peek() {
-        return tokens.get(position);
+    private static boolean isWord(String token) {
+        return !token.isEmpty() && isInWord(token.charAt(0));
     }
 
-    private SelectorLexer.Token take() {
-        SelectorLexer.Token token = tokens.get(position);
-        if (!token.isEnd()) {
+    private static boolean isInWord(char character) {
+        return (SYMBOLS + BLANKS).indexOf(character) < 0;
+    }
+
+    /// Returns the next token, and reads the one after it.
+    private String take() {
+        while (position < text.length() && BLANKS.indexOf(text.charAt(position)) >= 0) {
             position++;
         }
-        return token;
+        int start = position;
+        while (position < text.length() && isInWord(text.charAt(position))) {
+            position++;
+        }
+        if (position == start && start < text.length()) {
+            position += text.startsWith("==", start) || text.startsWith("!=", start) ? 2 : 1;
+        }
+        String taken = next;
+        next = text.substring(start, position);
+        return taken;
     }
 
-    private static ApiException found(SelectorLexer.Token token, String expected) {
-        return ApiErrors.badRequest("found '" + token.text() + "'" + expected);
+    private static ApiException found(String token, String expected) {
+        return ApiErrors.badRequest("found '" + token + "'" + expected);
     }
 
     private static ApiException inRequirement(ApiException inner) {
         return ApiErrors.badRequest("unable to parse requirement: " + inner.status().message());
+    }
+
+    private static ApiException invalid(String path, String value, List<String> problems) {
+        FieldError error = FieldError.invalid(path, value, String.join("; ", problems));
+        return inRequirement(ApiErrors.badRequest(error.toString()));
     }
 }

@@ -67,22 +67,10 @@ public final class GoText {
     }
 
     private static void append(StringBuilder quoted, int character) {
-        switch (character) {
-            case '"' -> quoted.append("\\\"");
-            case '\\' -> quoted.append("\\\\");
-            case 0x07 -> quoted.append("\\a");
-            case '\b' -> quoted.append("\\b");
-            case '\f' -> quoted.append("\\f");
-            case '\n' -> quoted.append("\\n");
-            case '\r' -> quoted.append("\\r");
-            case '\t' -> quoted.append("\\t");
-            case 0x0B -> quoted.append("\\v");
-            default -> appendPlain(quoted, character);
-        }
-    }
-
-    private static void appendPlain(StringBuilder quoted, int character) {
-        if (isPrintable(character)) {
+        int named = "\"\\\007\b\f\n\r\t\013".indexOf(character);
+        if (named >= 0) {
+            quoted.append('\\').append("\"\\abfnrtv".charAt(named));
+        } else if (isPrintable(character)) {
             quoted.appendCodePoint(character);
         } else if (character < ' ' || character == DELETE) {
             quoted.append("\\x").append(HexFormat.of().toHexDigits((byte) character));
