@@ -9,12 +9,9 @@ import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.ResourceVersionMatch;
-import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -33,16 +30,7 @@ public final class ResourceInformer implements AutoCloseable {
 
     /// The current state from the cache, with a bookmark at its end, then all changes.
     private static final ListOptions STATE_AND_CHANGES =
-            new ListOptions(
-                    LabelSelector.EVERYTHING,
-                    FieldSelector.EVERYTHING,
-                    "0",
-                    ResourceVersionMatch.UNSET,
-                    0,
-                    "",
-                    Optional.empty(),
-                    true,
-                    Optional.empty());
+            ListOptions.of(LabelSelector.EVERYTHING, "0", true);
 
     private final Listener listener;
     private final ResourceReflector follower;

@@ -16,6 +16,7 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CallerTest {
@@ -26,8 +27,10 @@ class CallerTest {
                     new Request(
                             "GET",
                             "/",
+                            "/",
                             Query.EMPTY,
                             _ -> List.of(),
+                            Set::of,
                             new Credentials(List.of(), Optional.empty()),
                             "",
                             () -> new byte[0]));

@@ -6,7 +6,7 @@ import java.time.Instant;
 
 /// The condition `Available` of an `APIService`, with the reasons and texts of kube-aggregator.
 ///
-/// @param message for people
+/// @param message human-readable
 record Availability(boolean available, String reason, String message) {
     static final Availability PASSED = new Availability(true, "Passed", "all checks passed");
     static final Availability NOT_CHECKED =

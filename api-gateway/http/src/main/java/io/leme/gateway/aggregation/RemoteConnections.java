@@ -58,18 +58,22 @@ public final class RemoteConnections {
         }
     }
 
+    ServiceBackend backend() throws IOException {
+        return services.backend(api.service());
+    }
+
     public OutboundClient client() {
         return client;
     }
 
-    /// A `GET` for where the service leads now. A program on this machine is not verified.
+    /// A `GET` for the current backend of the service. A program on this machine is not verified.
     ///
     /// @param target path and query, encoded
     public OutboundRequest request(String target) throws IOException {
         if (!renewed) {
             throw new IOException("the server has not been reached yet");
         }
-        return switch (services.backend(api.service())) {
+        return switch (backend()) {
             case ServiceBackend.Network network ->
                     request(network.address(), !api.insecure(), target);
             case ServiceBackend.LocalProgram program -> request(program.address(), false, target);

@@ -1,21 +1,28 @@
 package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.ResourceList;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /// A resource of an aggregated API server, as discovery shows it. Requests of clients are
 /// forwarded; its verbs serve only to empty a namespace, and take no options.
@@ -24,11 +31,26 @@ import java.util.Map;
 ///   server has none; not to be changed
 public record RemoteResource(ResourceDefinition definition, RemoteClient client, ObjectNode openApi)
         implements Resource {
+    private static final int PAGE_SIZE = 500;
+    private static final String BACKGROUND = "?propagationPolicy=Background";
+
+    /// Returns only the first page.
     @Override
     public ResourceList list(String namespace, ListOptions options) {
-        return collection(namespace, options).list();
+        if (namespace.isEmpty() || !options.equals(ListOptions.ALL)) {
+            throw ApiErrors.methodNotSupported(definition.resource().groupResource(), "list");
+        }
+        List<ApiObject> items = new ArrayList<>();
+        for (JsonNode each : send("GET", namespace, "?limit=" + PAGE_SIZE).path("items")) {
+            if (each instanceof ObjectNode object) {
+                items.add(ApiObject.own(object, 0));
+            }
+        }
+        GroupVersion version = definition.resource().groupVersion();
+        return new ResourceList(version, definition.listKind(), 0, "", OptionalLong.empty(), items);
     }
 
+    /// Deletes all objects, or those of the first page if the server deletes only one at a time.
     @Override
     public ResourceList deleteCollection(
             RequestContext context,
@@ -38,14 +60,37 @@ public record RemoteResource(ResourceDefinition definition, RemoteClient client,
         if (!options.equals(ApiDeleteOptions.BACKGROUND)) {
             return Resource.super.deleteCollection(context, namespace, selection, options);
         }
-        return collection(namespace, selection).delete();
+        ResourceList before = list(namespace, selection);
+        if (definition.verbs().contains("deletecollection")) {
+            send("DELETE", namespace, BACKGROUND);
+        } else {
+            for (ApiObject each : before.items()) {
+                send("DELETE", namespace, segment(each.meta().name()) + BACKGROUND);
+            }
+        }
+        return before;
     }
 
-    private RemoteCollection collection(String namespace, ListOptions selection) {
-        if (namespace.isEmpty() || !selection.equals(ListOptions.ALL)) {
-            throw ApiErrors.methodNotSupported(definition.resource().groupResource(), "list");
-        }
-        return new RemoteCollection(client, definition, namespace);
+    /// @return the response; empty if what was asked for does not exist
+    private ObjectNode send(String method, String namespace, String suffix) {
+        String target =
+                "/namespaces"
+                        + segment(namespace)
+                        + segment(definition.resource().resource())
+                        + suffix;
+        return client.call(
+                method,
+                target,
+                RemoteClient.AGGREGATOR,
+                answer ->
+                        answer.status() == StatusReason.NOT_FOUND.code()
+                                        || RemoteClient.body(answer).length == 0
+                                ? JsonNodeFactory.instance.objectNode()
+                                : JsonText.parseStored(answer.body()));
+    }
+
+    private static String segment(String name) {
+        return "/" + HttpUrl.escaped(name, "-._*");
     }
 
     /// Reads an `APIResourceList`.

@@ -37,7 +37,7 @@ public final class RemoteServer implements AutoCloseable {
 
     private final RemoteApi api;
     private final RemoteConnections connections;
-    private final ServiceCheck service;
+    private final ServiceEndpoints service;
     private final Consumer<RemoteServer> checked;
     private final WorkQueue<String> checks;
     private final RemoteClient requests;
@@ -53,7 +53,7 @@ public final class RemoteServer implements AutoCloseable {
     RemoteServer(
             RemoteApi api,
             RemoteConnections connections,
-            ServiceCheck service,
+            ServiceEndpoints service,
             Consumer<RemoteServer> checked) {
         this.api = api;
         this.connections = connections;
@@ -95,7 +95,7 @@ public final class RemoteServer implements AutoCloseable {
         return availability.available();
     }
 
-    /// Why nothing answers although the server is available; empty if that is not so.
+    /// The warning for a server that is only simulated; empty for all others.
     public Optional<String> simulationNotice() {
         return Optional.of(availability)
                 .filter(Availability.SIMULATED::equals)
@@ -145,9 +145,8 @@ public final class RemoteServer implements AutoCloseable {
     private Availability discover() throws InterruptedException {
         Set<OutboundRequest> probes = new LinkedHashSet<>();
         try {
-            Optional<ServiceBackend.SimulatedPod> simulated = service.simulatedPod(api.service());
-            if (simulated.isPresent()) {
-                return standInFor(simulated.get());
+            if (connections.backend() instanceof ServiceBackend.SimulatedPod pod) {
+                return standInFor(pod);
             }
             connections.renew();
             for (int i = 0; i < ADDRESS_DRAWS; i++) {

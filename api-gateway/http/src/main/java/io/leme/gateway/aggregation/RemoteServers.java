@@ -32,7 +32,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     private static final GroupVersionResource APIS =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
-    private final ServiceCheck services;
+    private final ServiceEndpoints services;
     private final ServiceResolver resolver;
     private final StatusEditor statuses;
     private final Supplier<Optional<Identity>> identity;
@@ -53,7 +53,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
             Supplier<Optional<Identity>> identity,
             InstantSource clock,
             Consumer<List<Resource>> changed) {
-        this.services = new ServiceCheck(new ServiceEndpoints(objects), resolver);
+        this.services = new ServiceEndpoints(objects);
         this.resolver = resolver;
         this.statuses = statuses;
         this.identity = identity;
@@ -67,7 +67,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
         servers.values().forEach(RemoteServer::start);
     }
 
-    /// The server of a group and version; empty if the gateway serves it, or nobody.
+    /// The server of a group and version; empty if the gateway serves it or it is unknown.
     public Optional<RemoteServer> find(GroupVersion groupVersion) {
         return Optional.ofNullable(byVersion.get(groupVersion));
     }
@@ -126,12 +126,12 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     }
 
     private void checked(RemoteServer server) {
-        // Whoever sees the condition finds the resources in discovery.
+        // A client that sees the condition must find the resources in discovery.
         publish();
         report(server.api(), server.availability());
     }
 
-    /// Says in the `APIService` whether its server answers; an unchanged object is not written.
+    /// Records in the `APIService` whether its server answers; an unchanged object is not written.
     private void report(RemoteApi api, Availability availability) {
         try {
             statuses.edit(

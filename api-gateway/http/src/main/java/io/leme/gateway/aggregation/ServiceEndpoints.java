@@ -6,11 +6,13 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.view.ServiceType;
+import io.leme.machinery.view.ServiceView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The ready endpoints of the ports of services.
+/// Finds the ready endpoints of a service port, or the reason why it has none.
 record ServiceEndpoints(ObjectLookup objects) {
     private static final GroupVersionResource SERVICES =
             new GroupVersionResource("", "v1", "services");
@@ -65,5 +67,38 @@ record ServiceEndpoints(ObjectLookup objects) {
                                 port));
             }
         }
+    }
+
+    /// The reason why the service is unavailable; empty if a request may succeed.
+    Optional<Availability> fault(ServiceReference name) {
+        String called = "service/%s in \"%s\"".formatted(name.name(), name.namespace());
+        Optional<ObjectNode> service = service(name);
+        if (service.isEmpty()) {
+            return missing("ServiceNotFound", called + " is not present");
+        }
+        JsonNode spec = service.get().path("spec");
+        if (spec.hasNonNull("type") && !new ServiceView(spec).is(ServiceType.CLUSTER_IP)) {
+            return Optional.empty();
+        }
+
+        Optional<String> port = portName(spec, name.port());
+        if (port.isEmpty()) {
+            return missing("ServicePortError", called + " is not listening on port " + name.port());
+        }
+        List<ObjectNode> slices = slices(name);
+        if (slices.isEmpty()) {
+            return missing("EndpointsNotFound", "cannot find endpointslices for " + called);
+        }
+        if (ready(slices, port.get()).isEmpty()) {
+            return missing(
+                    "MissingEndpoints",
+                    "endpointslices for %s have no addresses with port name \"%s\""
+                            .formatted(called, port.get()));
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Availability> missing(String reason, String message) {
+        return Optional.of(Availability.missing(reason, message));
     }
 }

@@ -151,7 +151,7 @@ final class ActiveRule {
         return stopped.getCount() == 0;
     }
 
-    /// Takes back a change of an object when the rule is deleted, or at once if it is.
+    /// Reverts a change of an object when the rule is deleted, or at once if it is.
     void undoAtStop(NamespacedName object, Runnable undo) {
         synchronized (this) {
             if (!isStopped()) {

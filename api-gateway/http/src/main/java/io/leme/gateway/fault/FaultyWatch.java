@@ -30,8 +30,8 @@ final class FaultyWatch implements ObjectWatch {
     private @Nullable Hold hold;
     private boolean ended;
 
-    /// Whether the events are still those of the initial state. Chaos spares them, because a watch
-    /// that ends among them has to begin anew, and would never get through a large state.
+    /// Whether the events are still those of the initial state. Chaos skips them, because a watch
+    /// that ends among them has to restart, and would never get through a large state.
     private boolean inState;
 
     /// Since when events have been waiting. A lag counts from then, so that lags don't add up.

@@ -2,11 +2,11 @@ package io.leme.gateway.flow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.authz.Action;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.User;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A rule of a flow schema: which requests of which users it matches.
@@ -83,10 +83,7 @@ record FlowRule(List<Predicate<User>> subjects, List<Predicate<Action>> actions)
     private static Predicate<Action> paths(JsonNode rule) {
         Predicate<String> verbs = oneOf(rule.path("verbs"));
         List<Predicate<String>> paths =
-                rule.path("nonResourceURLs")
-                        .valueStream()
-                        .map(each -> path(each.asText()))
-                        .toList();
+                TextList.of(rule.path("nonResourceURLs")).stream().map(FlowRule::path).toList();
         return action ->
                 action instanceof Action.OnPath asked
                         && verbs.test(asked.verb())
@@ -101,7 +98,7 @@ record FlowRule(List<Predicate<User>> subjects, List<Predicate<Action>> actions)
     }
 
     private static Predicate<String> oneOf(JsonNode names) {
-        Set<String> all = names.valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+        Set<String> all = Set.copyOf(TextList.of(names));
         return all.contains(ALL) ? _ -> true : all::contains;
     }
 }

@@ -77,7 +77,7 @@ public final class Exchange {
         return user;
     }
 
-    /// Who has sent the request in the name of [#user]; empty if that user has sent it.
+    /// The caller that impersonates [#user]; empty without impersonation.
     public Optional<User> impersonator() {
         return Optional.ofNullable(impersonator);
     }

@@ -169,7 +169,11 @@ public sealed interface Reply {
 
     /// A reply with a JSON body.
     static Full json(int code, byte[] body) {
-        return new Full(code, List.of(new HttpField("content-type", "application/json")), body);
+        return of(code, "application/json", body);
+    }
+
+    static Full of(int code, String contentType, byte[] body) {
+        return new Full(code, List.of(new HttpField("content-type", contentType)), body);
     }
 
     /// A reply with a plain text body.

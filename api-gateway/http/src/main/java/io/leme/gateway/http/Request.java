@@ -29,40 +29,6 @@ public record Request(
         Credentials credentials,
         String remote,
         Supplier<byte[]> body) {
-    /// A request whose path needs no escapes.
-    public Request(
-            String method,
-            String path,
-            Query query,
-            Function<String, List<String>> header,
-            Supplier<Set<String>> headerNames,
-            Credentials credentials,
-            String remote,
-            Supplier<byte[]> body) {
-        this(
-                method,
-                query.received().isEmpty() ? path : path + "?" + query.received(),
-                path,
-                query,
-                header,
-                headerNames,
-                credentials,
-                remote,
-                body);
-    }
-
-    /// A request whose header fields are all known by name.
-    public Request(
-            String method,
-            String path,
-            Query query,
-            Function<String, List<String>> header,
-            Credentials credentials,
-            String remote,
-            Supplier<byte[]> body) {
-        this(method, path, query, header, Set::of, credentials, remote, body);
-    }
-
     /// A copy with other credentials, and without some header fields.
     ///
     /// @param hidden is asked with names in lower case

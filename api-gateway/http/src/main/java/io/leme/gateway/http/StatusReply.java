@@ -3,7 +3,6 @@ package io.leme.gateway.http;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiStatus;
-import java.util.List;
 
 /// Replies whose body is a Kubernetes `Status`.
 public final class StatusReply {
@@ -19,11 +18,7 @@ public final class StatusReply {
     ///
     /// @param body the Status in the given encoding
     public static Reply.Full of(ApiStatus status, BodyFormat encoding, byte[] body) {
-        Reply.Full reply =
-                new Reply.Full(
-                        status.code(),
-                        List.of(new HttpField("content-type", encoding.mediaType())),
-                        body);
+        Reply.Full reply = Reply.of(status.code(), encoding.mediaType(), body);
         int retryAfter = status.details().retryAfterSeconds();
         return retryAfter > 0 ? reply.with("retry-after", Integer.toString(retryAfter)) : reply;
     }

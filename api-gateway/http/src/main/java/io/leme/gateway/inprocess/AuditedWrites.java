@@ -34,13 +34,9 @@ public record AuditedWrites(Resource resource, AuditTrail trail) implements Reso
     @Override
     public ApiObject create(
             RequestContext context, String namespace, ObjectNode object, WriteOptions options) {
-        return call(context, "create", namespace, options.dryRun())
-                .record(
-                        trail,
-                        audit -> {
-                            audit.setRequestObject(object);
-                            return resource.create(context, namespace, object, options);
-                        });
+        var call = call(context, "create", namespace, options.dryRun());
+        return call.record(
+                trail, object, () -> resource.create(context, namespace, object, options));
     }
 
     @Override
@@ -50,13 +46,9 @@ public record AuditedWrites(Resource resource, AuditTrail trail) implements Reso
             String subresource,
             ObjectNode object,
             WriteOptions options) {
-        return call(context, "update", name, subresource, options.dryRun())
-                .record(
-                        trail,
-                        audit -> {
-                            audit.setRequestObject(object);
-                            return resource.update(context, name, subresource, object, options);
-                        });
+        var call = call(context, "update", name, subresource, options.dryRun());
+        return call.record(
+                trail, object, () -> resource.update(context, name, subresource, object, options));
     }
 
     @Override
@@ -66,13 +58,11 @@ public record AuditedWrites(Resource resource, AuditTrail trail) implements Reso
             String subresource,
             ObjectPatch patch,
             WriteOptions options) {
-        return call(context, "patch", name, subresource, options.dryRun())
-                .record(
-                        trail,
-                        audit -> {
-                            patch.document().ifPresent(audit::setRequestPatch);
-                            return resource.patch(context, name, subresource, patch, options);
-                        });
+        var call = call(context, "patch", name, subresource, options.dryRun());
+        return call.record(
+                trail,
+                patch.document().orElse(null),
+                () -> resource.patch(context, name, subresource, patch, options));
     }
 
     @Override
@@ -82,14 +72,11 @@ public record AuditedWrites(Resource resource, AuditTrail trail) implements Reso
             String subresource,
             ObjectNode configuration,
             WriteOptions options) {
-        return call(context, "patch", name, subresource, options.dryRun())
-                .record(
-                        trail,
-                        audit -> {
-                            audit.setRequestPatch(configuration);
-                            return resource.apply(
-                                    context, name, subresource, configuration, options);
-                        });
+        var call = call(context, "patch", name, subresource, options.dryRun());
+        return call.record(
+                trail,
+                configuration,
+                () -> resource.apply(context, name, subresource, configuration, options));
     }
 
     @Override
@@ -99,25 +86,17 @@ public record AuditedWrites(Resource resource, AuditTrail trail) implements Reso
             String subresource,
             ObjectNode body,
             WriteOptions options) {
-        return call(context, "create", name, subresource, options.dryRun())
-                .record(
-                        trail,
-                        audit -> {
-                            audit.setRequestObject(body);
-                            return resource.act(context, name, subresource, body, options);
-                        });
+        var call = call(context, "create", name, subresource, options.dryRun());
+        return call.record(
+                trail, body, () -> resource.act(context, name, subresource, body, options));
     }
 
     @Override
     public DeleteResult delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
-        return call(context, "delete", name, "", options.dryRun())
-                .record(
-                        trail,
-                        audit -> {
-                            audit.setRequestObject(options.toObject());
-                            return resource.delete(context, name, options);
-                        });
+        var call = call(context, "delete", name, "", options.dryRun());
+        return call.record(
+                trail, options.toObject(), () -> resource.delete(context, name, options));
     }
 
     @Override
@@ -126,14 +105,11 @@ public record AuditedWrites(Resource resource, AuditTrail trail) implements Reso
             String namespace,
             ListOptions selection,
             ApiDeleteOptions options) {
-        return call(context, "deletecollection", namespace, options.dryRun())
-                .record(
-                        trail,
-                        audit -> {
-                            audit.setRequestObject(options.toObject());
-                            return resource.deleteCollection(
-                                    context, namespace, selection, options);
-                        });
+        var call = call(context, "deletecollection", namespace, options.dryRun());
+        return call.record(
+                trail,
+                options.toObject(),
+                () -> resource.deleteCollection(context, namespace, selection, options));
     }
 
     private InProcessCall call(

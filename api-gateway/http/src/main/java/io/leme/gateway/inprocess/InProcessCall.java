@@ -1,5 +1,6 @@
 package io.leme.gateway.inprocess;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.audit.AuditTrail;
@@ -22,8 +23,8 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A request from within the process, as its audit events show it. They have the URI that the same
 /// request would have over HTTP, and no source address.
@@ -38,11 +39,20 @@ record InProcessCall(
 
     /// Does the work, and records the request with what the work returns or throws.
     ///
-    /// @param work may add the body of the request
-    <T> T record(AuditTrail trail, Function<RequestAudit, T> work) {
+    /// @param body the patch or the object that the request sends, if any
+    <T> T record(AuditTrail trail, @Nullable JsonNode body, Supplier<T> work) {
         RequestAudit audit = receive(trail);
+        Supplier<T> withBody =
+                () -> {
+                    if (body != null && verb.equals("patch")) {
+                        audit.setRequestPatch(body);
+                    } else if (body instanceof ObjectNode object) {
+                        audit.setRequestObject(object);
+                    }
+                    return work.get();
+                };
         WriteAuthor author = WriteAuthor.current().withAuditId(audit.id());
-        T result = author.around(() -> within(audit, () -> work.apply(audit)));
+        T result = author.around(() -> within(audit, withBody));
         if (audit.records(AuditLevel.METADATA)) {
             respond(audit, result);
             audit.complete();

@@ -1,5 +1,6 @@
 package io.leme.gateway.inprocess;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.audit.AuditedObject;
 import io.leme.gateway.audit.RequestAudit;
@@ -28,9 +29,7 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.ResourceVersionMatch;
 import io.leme.machinery.meta.option.WriteOptions;
-import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
@@ -66,23 +65,16 @@ final class InProcessTransport implements ApiTransport {
         if (!api.audit().isEnabled()) {
             return dispatch(request);
         }
-        return call(request)
-                .record(
-                        api.audit(),
-                        audit -> {
-                            switch (request) {
-                                case ApiRequest.Get _ -> {}
-                                case ApiRequest.Create create ->
-                                        audit.setRequestObject(create.object());
-                                case ApiRequest.Update update ->
-                                        audit.setRequestObject(update.object());
-                                case ApiRequest.Patch patch -> audit.setRequestPatch(patch.patch());
-                                case ApiRequest.Delete delete ->
-                                        audit.setRequestObject(delete.options().toObject());
-                                case ApiRequest.Post post -> audit.setRequestObject(post.body());
-                            }
-                            return dispatch(request);
-                        });
+        JsonNode body =
+                switch (request) {
+                    case ApiRequest.Get _ -> null;
+                    case ApiRequest.Create create -> create.object();
+                    case ApiRequest.Update update -> update.object();
+                    case ApiRequest.Patch patch -> patch.patch();
+                    case ApiRequest.Delete delete -> delete.options().toObject();
+                    case ApiRequest.Post post -> post.body();
+                };
+        return call(request).record(api.audit(), body, () -> dispatch(request));
     }
 
     private static String verb(ApiRequest request) {
@@ -172,7 +164,7 @@ final class InProcessTransport implements ApiTransport {
 
     /// Stops the creation of objects when they take two thirds of what they may, because a pod
     /// grows by half when it starts, and because users must still be able to write. Leases go on,
-    /// since a node without one is taken for dead.
+    /// since a node without one is considered dead.
     private void requireRoom(ApiKind kind) {
         MemoryBudget memory = api.memory();
         if (memory.residentBytes() > memory.residentLimitBytes() / 3 * 2
@@ -193,11 +185,12 @@ final class InProcessTransport implements ApiTransport {
         Supplier<ResourceList> read =
                 () -> {
                     authorize(action("list", kind, namespace));
-                    return resource(kind).listReadable(namespace, listOptions(selector, "", false));
+                    return resource(kind)
+                            .listReadable(namespace, ListOptions.of(selector, "", false));
                 };
         ResourceList list =
                 api.audit().isEnabled()
-                        ? call("list", kind, namespace).record(api.audit(), _ -> read.get())
+                        ? call("list", kind, namespace).record(api.audit(), null, read)
                         : read.get();
         return new Listing(
                 list.items().stream().map(item -> new KubeObject(kind, item.tree())).toList(),
@@ -208,7 +201,7 @@ final class InProcessTransport implements ApiTransport {
     public void watch(ApiKind kind, long resourceVersion, WatchListener listener)
             throws InterruptedException {
         ListOptions from =
-                listOptions(LabelSelector.EVERYTHING, Long.toString(resourceVersion), true);
+                ListOptions.of(LabelSelector.EVERYTHING, Long.toString(resourceVersion), true);
         Supplier<ObjectWatch> open =
                 () -> {
                     authorize(action("watch", kind, ""));
@@ -294,19 +287,5 @@ final class InProcessTransport implements ApiTransport {
             String verb, ApiKind kind, NamespacedName name, String subresource) {
         return new Action.OnResource(
                 verb, kind.group(), kind.resource(), subresource, name.namespace(), name.name());
-    }
-
-    private static ListOptions listOptions(
-            LabelSelector selector, String version, boolean bookmarks) {
-        return new ListOptions(
-                selector,
-                FieldSelector.EVERYTHING,
-                version,
-                ResourceVersionMatch.UNSET,
-                0,
-                "",
-                Optional.empty(),
-                bookmarks,
-                Optional.empty());
     }
 }

@@ -54,6 +54,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -147,9 +148,11 @@ final class FaultyApi implements AutoCloseable {
         var request =
                 new Request(
                         method,
+                        target,
                         parts[0],
                         Query.parse(parts.length == 2 ? parts[1] : ""),
                         name -> Optional.ofNullable(headers.get(name)).stream().toList(),
+                        Set::of,
                         new Credentials(List.of(), Optional.of(user)),
                         "test",
                         () -> body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -440,10 +441,8 @@ class BadInputTest {
     void yamlThatWouldGrowIsRefused() {
         StringBuilder yaml = new StringBuilder("metadata: {name: a}\nx0: &x0 [1, 1, 1, 1, 1, 1]\n");
         for (int i = 1; i < 9; i++) {
-            yaml.append("x%d: &x%d [".formatted(i, i));
-            yaml.append("*x%d, ".formatted(i - 1).repeat(6)).append("]\n");
+            yaml.append("x%d: &x%d [%s]\n".formatted(i, i, "*x%d, ".formatted(i - 1).repeat(6)));
         }
-
         assertRefused(post(MAPS, "application/yaml", yaml.toString()), 400, "excessive aliasing");
     }
 
@@ -481,9 +480,11 @@ class BadInputTest {
                 new Exchange(
                         new Request(
                                 method,
+                                query.isEmpty() ? path : path + "?" + query,
                                 path,
                                 Query.parse(query),
                                 name -> Optional.ofNullable(headers.get(name)).stream().toList(),
+                                Set::of,
                                 new Credentials(List.of(), Optional.of("t")),
                                 "test",
                                 () -> body)));

@@ -21,6 +21,7 @@ public final class GetRequests {
                 new Request(
                         "GET",
                         path,
+                        path,
                         Query.parse(""),
                         name -> headers.getOrDefault(name, List.of()),
                         headers::keySet,

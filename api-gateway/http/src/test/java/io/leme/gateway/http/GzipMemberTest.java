@@ -2,6 +2,7 @@ package io.leme.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.http.GzipMember.GzipSource;
 import io.leme.gateway.http.resource.StreamedBody;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// The whole way of a request, from its line to the store, which is a heap.
@@ -124,9 +125,11 @@ public final class InProcessApi implements AutoCloseable {
                 new Exchange(
                         new Request(
                                 method,
+                                target,
                                 parts[0],
                                 Query.parse(parts.length == 2 ? parts[1] : ""),
                                 name -> Optional.ofNullable(headers.get(name)).stream().toList(),
+                                Set::of,
                                 new Credentials(List.of(), Optional.of(user)),
                                 "test",
                                 () -> body.getBytes(StandardCharsets.UTF_8))));

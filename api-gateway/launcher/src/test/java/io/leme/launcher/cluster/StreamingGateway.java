@@ -18,6 +18,7 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.RequestLimits;
+import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Routes;
@@ -134,7 +135,8 @@ final class StreamingGateway implements AutoCloseable {
                         .read();
         return ArmeriaServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new TlsSettings(List.of(own.certificate()), own.key(), List.of()),
+                new TlsSettings(List.of(own.certificate()), own.key(), List.of(), Map.of()),
+                ServingSettings.STANDARD,
                 handler,
                 MemoryBudget.ofHeap(System::nanoTime));
     }

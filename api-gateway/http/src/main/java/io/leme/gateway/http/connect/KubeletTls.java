@@ -64,17 +64,13 @@ final class KubeletTls implements Backends.Tls {
             if (contexts.size() == MAX_CONTEXTS) {
                 contexts.clear();
             }
-            context = create(keys);
+            try {
+                context = ClientTls.of(keys.authorities(), keys.identity());
+            } catch (GeneralSecurityException e) {
+                throw new IOException("the certificates for kubelets can't be used", e);
+            }
             contexts.put(keys, context);
         }
         return context;
-    }
-
-    private static SSLContext create(Keys keys) throws IOException {
-        try {
-            return ClientTls.of(keys.authorities(), keys.identity());
-        } catch (GeneralSecurityException e) {
-            throw new IOException("the certificates for kubelets can't be used", e);
-        }
     }
 }

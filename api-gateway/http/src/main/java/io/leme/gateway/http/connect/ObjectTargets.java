@@ -25,7 +25,8 @@ record ObjectTargets(
     ///
     /// @throws ApiException NotFound
     ObjectNode get(String plural, NamespacedName name) {
-        return catalog.get().find(resource(plural)).orElseThrow().get(name, "").tree();
+        var resource = new GroupVersionResource("", "v1", plural);
+        return catalog.get().find(resource).orElseThrow().get(name, "").tree();
     }
 
     Optional<ObjectNode> find(String plural, NamespacedName name) {
@@ -35,10 +36,6 @@ record ObjectTargets(
             failure.throwUnless(StatusReason.NOT_FOUND);
             return Optional.empty();
         }
-    }
-
-    private static GroupVersionResource resource(String plural) {
-        return new GroupVersionResource("", "v1", plural);
     }
 
     /// @throws ApiException NotFound if there is no such node

@@ -65,16 +65,9 @@ record AggregatedDiscovery(ResourceCatalog catalog) {
         resource.set("responseKind", kind(definition.kind(), within));
         resource.put("scope", definition.namespaced() ? "Namespaced" : "Cluster");
         resource.put("singularResource", definition.singular());
-        definition.verbs().forEach(resource.putArray("verbs")::add);
-        if (!definition.shortNames().isEmpty()) {
-            definition.shortNames().forEach(resource.putArray("shortNames")::add);
-        }
-        if (!definition.categories().isEmpty()) {
-            definition.categories().forEach(resource.putArray("categories")::add);
-        }
-        if (!definition.subresources().isEmpty()) {
-            ArrayNode subresources = resource.putArray("subresources");
-            definition.subresources().forEach(each -> subresources.add(subresource(each, within)));
+        UnaggregatedDiscovery.withVerbsAndNames(resource, definition);
+        for (ResourceDefinition.Subresource each : definition.subresources()) {
+            resource.withArrayProperty("subresources").add(subresource(each, within));
         }
         return resource;
     }

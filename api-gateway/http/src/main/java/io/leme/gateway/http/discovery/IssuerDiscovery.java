@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.http.Handler;
-import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Routes;
 import io.leme.machinery.codec.JsonText;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -43,13 +41,10 @@ public final class IssuerDiscovery {
     }
 
     private static Handler document(String path, String contentType, Supplier<ObjectNode> content) {
-        List<HttpField> fields =
-                List.of(
-                        new HttpField("content-type", contentType),
-                        new HttpField("cache-control", "public, max-age=3600"));
         return exchange -> {
             Routes.requireDocument(path, exchange.info());
-            return new Reply.Full(200, fields, JsonText.compact(content.get()));
+            return Reply.of(Reply.OK, contentType, JsonText.compact(content.get()))
+                    .with("cache-control", "public, max-age=3600");
         };
     }
 }

@@ -115,13 +115,14 @@ record UnaggregatedDiscovery(ResourceCatalog catalog) {
         resource.put("singularName", definition.singular());
         resource.put("namespaced", definition.namespaced());
         resource.put("kind", definition.kind().kind());
+        return withVerbsAndNames(resource, definition);
+    }
+
+    /// Adds the fields that both formats of discovery have in common.
+    static ObjectNode withVerbsAndNames(ObjectNode resource, ResourceDefinition definition) {
         definition.verbs().forEach(resource.putArray("verbs")::add);
-        if (!definition.shortNames().isEmpty()) {
-            definition.shortNames().forEach(resource.putArray("shortNames")::add);
-        }
-        if (!definition.categories().isEmpty()) {
-            definition.categories().forEach(resource.putArray("categories")::add);
-        }
+        definition.shortNames().forEach(each -> resource.withArrayProperty("shortNames").add(each));
+        definition.categories().forEach(each -> resource.withArrayProperty("categories").add(each));
         return resource;
     }
 

@@ -5,7 +5,7 @@ import com.linecorp.armeria.common.FlagsProvider;
 /// The settings of Armeria that only a service provider can change.
 public final class ArmeriaFlags implements FlagsProvider {
     /// There is one route, and a path for each object. Caches of them cost more than they save, and
-    /// wake another thread for their upkeep.
+    /// wake another thread for their maintenance.
     private static final String NO_CACHE = "off";
 
     @Override

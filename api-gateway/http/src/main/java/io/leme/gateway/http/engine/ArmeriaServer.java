@@ -95,13 +95,6 @@ public final class ArmeriaServer implements AutoCloseable {
         this.currentTls = currentTls;
     }
 
-    /// Starts a server with the standard settings.
-    public static ArmeriaServer start(
-            InetSocketAddress address, TlsSettings settings, Handler handler, MemoryBudget memory)
-            throws IOException {
-        return start(address, settings, ServingSettings.STANDARD, handler, memory);
-    }
-
     /// Opens the port and starts to serve requests.
     ///
     /// @param address port 0 selects any free port

@@ -19,6 +19,7 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.StatusReply;
+import io.leme.gateway.http.engine.WatchWriteBatcher.WatchWriteScheduler;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.RequestPool;
 import io.leme.machinery.memory.Reservation;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -193,7 +195,7 @@ final class ArmeriaService implements HttpService {
                         : SENT;
             }
             case Reply.Chunked chunked -> {
-                send(reply, chunked.source(), call, ArmeriaService::run);
+                send(reply, chunked.source(), call);
                 yield call.whenSent(Reply.Chunked.BYTES_WHILE_SENT);
             }
             case Reply.Stream stream -> {
@@ -218,22 +220,23 @@ final class ArmeriaService implements HttpService {
             call.response().complete(webSockets.open(call.context(), call.http(), stream.source()));
             return;
         }
-        EventLoop loop = call.context().eventLoop().withoutContext();
         stream.source()
                 .nonBlocking()
                 .ifPresentOrElse(
-                        nonBlocking -> sendBatched(stream, nonBlocking, call.response(), loop),
-                        () -> send(stream, stream.source(), call, this::runUntilStopped));
+                        nonBlocking -> sendBatched(stream, nonBlocking, call),
+                        () -> send(stream, stream.source(), call));
     }
 
-    private static void send(Reply reply, Reply.Source source, ArmeriaCall call, Runner runner) {
+    private void send(Reply reply, Reply.Source source, ArmeriaCall call) {
         HttpResponseWriter writer = HttpResponse.streaming();
         writer.write(headers(reply));
         call.response().complete(writer);
         var _ = writer.whenComplete().whenComplete((_, _) -> source.stop());
-        Optional<Reservation> held =
-                reply instanceof Reply.Chunked ? Optional.of(call.memory()) : Optional.empty();
-        if (runner.run(source, new ResponseBodySink(writer, held))) {
+        boolean chunked = reply instanceof Reply.Chunked;
+        var sink =
+                new ResponseBodySink(
+                        writer, chunked ? Optional.of(call.memory()) : Optional.empty());
+        if (chunked ? run(source, sink) : runUntilStopped(source, sink)) {
             writer.close();
         } else {
             writer.close(new IOException("the body could not be written to its end"));
@@ -241,14 +244,12 @@ final class ArmeriaService implements HttpService {
     }
 
     private void sendBatched(
-            Reply.Stream reply,
-            Reply.NonBlockingSource nonBlocking,
-            CompletableFuture<HttpResponse> response,
-            EventLoop loop) {
+            Reply.Stream reply, Reply.NonBlockingSource nonBlocking, ArmeriaCall call) {
+        EventLoop loop = call.context().eventLoop().withoutContext();
         Reply.Source source = reply.source();
         HttpResponseWriter writer = HttpResponse.streaming();
         writer.write(headers(reply));
-        response.complete(writer);
+        call.response().complete(writer);
         drain.opened(source);
         var _ =
                 writer.whenComplete()
@@ -257,12 +258,6 @@ final class ArmeriaService implements HttpService {
                             drain.closed(source);
                         });
         writeSchedulers.computeIfAbsent(loop, WatchWriteScheduler::new).open(nonBlocking, writer);
-    }
-
-    /// Writes a source to its end.
-    private interface Runner {
-        /// @return false if the source failed
-        boolean run(Reply.Source source, Reply.Sink sink);
     }
 
     /// Writes a stream until it ends or the server stops.
@@ -275,6 +270,7 @@ final class ArmeriaService implements HttpService {
         }
     }
 
+    /// @return false if the source failed
     private static boolean run(Reply.Source source, Reply.Sink sink) {
         try {
             source.writeTo(sink);
@@ -287,6 +283,17 @@ final class ArmeriaService implements HttpService {
             return false;
         } finally {
             source.stop();
+        }
+    }
+
+    /// Waits until Armeria has consumed a write; false if the client has disconnected.
+    static boolean awaitWrite(CompletableFuture<?> consumed) throws InterruptedException {
+        try {
+            consumed.get();
+            return true;
+        } catch (ExecutionException e) {
+            LOG.trace("The client disconnected from its stream", e);
+            return false;
         }
     }
 
@@ -336,7 +343,7 @@ final class ArmeriaService implements HttpService {
         private boolean awaitConsumed() throws InterruptedException {
             held.ifPresent(Reservation::awaitClient);
             try {
-                return WriteBackpressure.await(consumed);
+                return awaitWrite(consumed);
             } finally {
                 held.ifPresent(Reservation::clientResponded);
             }

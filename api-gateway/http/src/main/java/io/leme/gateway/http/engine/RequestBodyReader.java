@@ -74,7 +74,7 @@ final class RequestBodyReader implements Supplier<byte[]> {
         }
     }
 
-    /// Lets go of the body, which a slow reader of the response would keep in memory otherwise.
+    /// Releases the body, which a slow reader of the response would keep in memory otherwise.
     void release() {
         body = null;
         prefetched = null;

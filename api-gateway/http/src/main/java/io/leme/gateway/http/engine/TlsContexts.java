@@ -1,6 +1,7 @@
 package io.leme.gateway.http.engine;
 
 import io.leme.common.tls.Identity;
+import io.leme.common.x509.HandshakeTrustManager;
 import io.leme.gateway.config.CipherSuite;
 import io.leme.gateway.config.KeyExchange;
 import io.leme.gateway.config.TlsPolicy;
@@ -18,16 +19,15 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.Socket;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.X509ExtendedTrustManager;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /// A TLS context for each certificate of the server.
@@ -119,7 +119,7 @@ record TlsContexts(SslContext standard, Map<String, SslContext> byName) {
     /// Accepts every client certificate in the handshake, which only proves possession of its key.
     /// `authn` verifies the issuer for each request, so that a client with an invalid certificate
     /// gets a readable 401 instead of a failed handshake, as in kube-apiserver.
-    static final class AcceptAnyClientTrustManager extends X509ExtendedTrustManager {
+    static final class AcceptAnyClientTrustManager extends HandshakeTrustManager {
         private final List<X509Certificate> authorities;
 
         AcceptAnyClientTrustManager(List<X509Certificate> authorities) {
@@ -127,26 +127,13 @@ record TlsContexts(SslContext standard, Map<String, SslContext> byName) {
         }
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) {}
+        protected void checkClient(List<X509Certificate> chain, Optional<SSLSession> handshake) {}
 
         @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {
-            throw new UnsupportedOperationException("for servers only");
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {
-            throw new UnsupportedOperationException("for servers only");
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {
+        protected void checkServer(
+                List<X509Certificate> chain,
+                Optional<String> host,
+                Optional<SSLSession> handshake) {
             throw new UnsupportedOperationException("for servers only");
         }
 

@@ -24,10 +24,4 @@ public record TlsSettings(
         clientAuthorities = List.copyOf(clientAuthorities);
         byName = Map.copyOf(byName);
     }
-
-    /// With one certificate for all names.
-    public TlsSettings(
-            List<X509Certificate> chain, PrivateKey key, List<X509Certificate> clientAuthorities) {
-        this(chain, key, clientAuthorities, Map.of());
-    }
 }

@@ -74,7 +74,7 @@ final class WebSocketStreams {
                 return false;
             }
         }
-        return WriteBackpressure.await(out.whenConsumed());
+        return ArmeriaService.awaitWrite(out.whenConsumed());
     }
 
     /// Handles the client's frames: answers pings, and stops the source when the client closes. The

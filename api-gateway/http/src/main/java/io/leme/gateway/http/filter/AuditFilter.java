@@ -63,7 +63,7 @@ record AuditFilter(AuditTrail trail) {
         }
     }
 
-    /// Of a request that has not got beyond authentication.
+    /// The user of a request that ended during authentication, if known.
     private static Optional<User> caller(Exchange exchange) {
         return Optional.of(exchange.user()).filter(user -> !user.equals(User.ANONYMOUS));
     }

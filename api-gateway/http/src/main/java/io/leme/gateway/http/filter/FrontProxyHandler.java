@@ -7,8 +7,6 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.machinery.meta.User;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,23 +76,13 @@ public final class FrontProxyHandler implements Handler {
         for (String prefix : headers.extraPrefixes()) {
             for (String field : request.headerNames().get()) {
                 if (field.startsWith(prefix)) {
-                    extra.computeIfAbsent(
-                                    unescaped(field.substring(prefix.length())),
-                                    _ -> new ArrayList<>())
+                    String key = ImpersonationHeaders.decodedKey(field.substring(prefix.length()));
+                    extra.computeIfAbsent(key, _ -> new ArrayList<>())
                             .addAll(request.headers(field));
                 }
             }
         }
         return extra;
-    }
-
-    /// A key with a wrong escape is taken as it is.
-    private static String unescaped(String key) {
-        try {
-            return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException _) {
-            return key;
-        }
     }
 
     private static String first(Request request, List<String> fields) {

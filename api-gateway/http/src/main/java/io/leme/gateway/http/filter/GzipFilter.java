@@ -2,7 +2,7 @@ package io.leme.gateway.http.filter;
 
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.GzipMember;
-import io.leme.gateway.http.GzipSource;
+import io.leme.gateway.http.GzipMember.GzipSource;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;

@@ -55,7 +55,7 @@ public final class HandlerChain {
             Optional<RequestInterceptor> interceptor) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new AuditIdFilter(parts.clock())::handle);
-        filters.add(new CacheControlFilter());
+        filters.add(HandlerChain::forbidCaching);
         filters.add(new GzipFilter(features));
         filters.add(new MetricsFilter(metrics, parts.clock()));
         filters.add(new WarningFilter());
@@ -116,7 +116,7 @@ public final class HandlerChain {
     /// @param writer encodes errors for clients that accept protobuf
     public static Handler beforeStart(Handler handler, ProtobufWriter writer) {
         return Filter.chain(
-                List.of(new CacheControlFilter(), new ErrorFilter(writer), HandlerChain::parse),
+                List.of(HandlerChain::forbidCaching, new ErrorFilter(writer), HandlerChain::parse),
                 handler);
     }
 
@@ -130,18 +130,13 @@ public final class HandlerChain {
     }
 
     /// Forbids caching of replies that don't set `Cache-Control` themselves.
-    static final class CacheControlFilter implements Filter {
-        private static final String NAME = "cache-control";
-
-        @Override
-        public Reply handle(Exchange exchange, Handler next) {
-            Reply reply = next.handle(exchange);
-            for (HttpField field : reply.fields()) {
-                if (field.name().equals(NAME)) {
-                    return reply;
-                }
+    private static Reply forbidCaching(Exchange exchange, Handler next) {
+        Reply reply = next.handle(exchange);
+        for (HttpField field : reply.fields()) {
+            if (field.name().equals("cache-control")) {
+                return reply;
             }
-            return reply.with(NAME, "no-cache, private");
         }
+        return reply.with("cache-control", "no-cache, private");
     }
 }

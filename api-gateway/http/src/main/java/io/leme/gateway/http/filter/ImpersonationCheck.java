@@ -19,7 +19,10 @@ import java.util.TreeMap;
 
 /// Asks the authorizer whether one mode lets a caller impersonate a user, with the checks of
 /// kube-apiserver and in their order.
-final class ImpersonationCheck {
+///
+/// @param mode covers the caller and the wanted user
+record ImpersonationCheck(
+        Authorizer authorizer, ImpersonationMode mode, User caller, ImpersonationHeaders wanted) {
     private static final String AUTHENTICATION = "authentication.k8s.io";
     private static final String NODE_KEYS = "authentication.kubernetes.io/associated-node-keys";
     private static final String ANY = "*";
@@ -27,26 +30,13 @@ final class ImpersonationCheck {
     /// From so many groups or extra values on, one question about all is tried first.
     private static final int MANY_VALUES = 4;
 
-    private final Authorizer authorizer;
-    private final ImpersonationMode mode;
-    private final User caller;
-    private final ImpersonationHeaders wanted;
-
     /// An impersonation that the caller is denied.
     ///
     /// @param reason may be empty
     record Refusal(Action action, String reason) {}
 
-    /// @param mode covers the caller and the wanted user
-    ImpersonationCheck(
-            Authorizer authorizer,
-            ImpersonationMode mode,
-            User caller,
-            ImpersonationHeaders wanted) {
-        this.authorizer = authorizer;
-        this.mode = mode;
-        this.caller = mode == ImpersonationMode.ASSOCIATED_NODE ? onAnyNode(caller) : caller;
-        this.wanted = wanted;
+    ImpersonationCheck {
+        caller = mode == ImpersonationMode.ASSOCIATED_NODE ? onAnyNode(caller) : caller;
     }
 
     /// Authorizers see only the keys of the caller's extra, because the permission is the same on

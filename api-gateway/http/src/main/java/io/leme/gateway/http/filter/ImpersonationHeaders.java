@@ -58,7 +58,8 @@ record ImpersonationHeaders(
             }
         }
         for (String header : sorted) {
-            extra.computeIfAbsent(decoded(header.substring(EXTRA.length())), _ -> new ArrayList<>())
+            extra.computeIfAbsent(
+                            decodedKey(header.substring(EXTRA.length())), _ -> new ArrayList<>())
                     .addAll(request.headers(header));
         }
         return extra;
@@ -66,7 +67,7 @@ record ImpersonationHeaders(
 
     /// Keys may have percent-encoded characters that header names can't have, such as slashes. A
     /// key that is not valid in that encoding is taken as it is.
-    private static String decoded(String key) {
+    static String decodedKey(String key) {
         try {
             return URLDecoder.decode(key.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {

@@ -83,7 +83,6 @@ record MetricsFilter(RequestMetrics metrics, InstantSource clock) implements Fil
         return switch (info.verb()) {
             case "create" -> "POST";
             case "update" -> "PUT";
-            case "deletecollection" -> "DELETECOLLECTION";
             default -> info.verb().toUpperCase(Locale.ROOT);
         };
     }

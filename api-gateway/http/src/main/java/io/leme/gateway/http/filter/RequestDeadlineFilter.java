@@ -47,7 +47,9 @@ public final class RequestDeadlineFilter implements Filter, AutoCloseable {
         } finally {
             deadlines.end(deadline);
             if (deadline.isMissed()) {
-                clearInterrupt();
+                // The timer may fire after the work is done; the interrupt must not reach the next
+                // user of this thread.
+                boolean _ = Thread.interrupted();
             }
         }
     }
@@ -78,11 +80,5 @@ public final class RequestDeadlineFilter implements Filter, AutoCloseable {
                 "invalid timeout specified in the request URL - time: invalid duration \""
                         + text
                         + "\"");
-    }
-
-    /// The timer may fire after the work is done; the interrupt must not reach the next user of
-    /// this thread.
-    private static void clearInterrupt() {
-        boolean _ = Thread.interrupted();
     }
 }

@@ -13,7 +13,7 @@ import java.time.Duration;
 
 /// Prevents stale rules from deciding a request for a resource. The request waits until they are
 /// confirmed, or is refused with 503. kube-apiserver has no such bound; cut off from etcd, it
-/// serves its caches to callers whose rights are long revoked.
+/// serves its caches to callers whose rights were revoked long ago.
 ///
 /// @param authentication runs again after a wait, because a service account may be gone by then
 /// @param maxWait of a request

@@ -34,7 +34,7 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_LIMIT = Duration.ofMinutes(5);
 
-    /// The caller's deadline, or its leaving, ends the wait.
+    /// The caller's deadline, or its disconnect, ends the wait.
     private static final Duration NO_LIMIT = Duration.ofDays(365);
 
     /// Clients ask for all lists of resources before they do anything else.

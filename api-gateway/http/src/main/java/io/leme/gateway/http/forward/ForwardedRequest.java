@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A request as an aggregated API server receives it: without the credentials of the caller, whose
-/// name stands in headers.
+/// name is sent in headers.
 ///
 /// @param exchange the request of the caller
 record ForwardedRequest(Exchange exchange) {
@@ -48,7 +48,7 @@ record ForwardedRequest(Exchange exchange) {
         return HttpUrl.escapedPath(exchange.request().path());
     }
 
-    /// The header fields, but those of the connection.
+    /// The header fields, except those of the connection.
     List<HttpField> fields() {
         Request request = exchange.request();
         Set<String> ofConnection =

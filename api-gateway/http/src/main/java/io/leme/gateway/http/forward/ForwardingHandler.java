@@ -16,6 +16,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.RouteErrors;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -24,23 +25,18 @@ import java.util.regex.Pattern;
 /// Forwards requests for the groups of aggregated API servers, and hands all others on.
 ///
 /// @param isLocal whether the gateway serves a group and version itself, which nobody can change
+/// @param streams charges the memory of a connection for as long as it stays open
 /// @param local handles everything that is not forwarded
 public record ForwardingHandler(
         RemoteServers servers,
         Predicate<GroupVersion> isLocal,
-        StreamCharges streams,
+        BiFunction<Request, Supplier<Reply>, Reply> streams,
         Handler local)
         implements Handler {
     private static final Pattern PATH =
             Pattern.compile("(?:/openapi/v3)?/apis/([^/]+)/([^/]+)(?:/.*)?");
     private static final Pattern LIST = Pattern.compile("/apis/([^/]+/[^/]+)/?");
     private static final int UNAVAILABLE = 503;
-
-    /// Charges the memory of a connection for as long as it stays open.
-    @FunctionalInterface
-    public interface StreamCharges {
-        Reply charged(Request request, Supplier<Reply> connect);
-    }
 
     @Override
     public Reply handle(Exchange exchange) {
@@ -77,9 +73,8 @@ public record ForwardingHandler(
         var call = new ForwardedCall(exchange, server.connections());
         Optional<UpgradeRequest> upgrade = UpgradeRequest.of(exchange.request());
         return upgrade.isPresent()
-                ? streams.charged(
-                        exchange.request(), () -> attempt(() -> call.upgrade(upgrade.get())))
-                : attempt(call::send);
+                ? streams.apply(exchange.request(), () -> attempt(call, upgrade))
+                : attempt(call, upgrade);
     }
 
     /// The answer of a server that has an empty list of resources.
@@ -98,14 +93,9 @@ public record ForwardingHandler(
         return Reply.json(Reply.OK, JsonText.compact(body));
     }
 
-    @FunctionalInterface
-    private interface Attempt {
-        Reply run() throws IOException, InterruptedException;
-    }
-
-    private static Reply attempt(Attempt call) {
+    private static Reply attempt(ForwardedCall call, Optional<UpgradeRequest> upgrade) {
         try {
-            return call.run();
+            return upgrade.isPresent() ? call.upgrade(upgrade.get()) : call.send();
         } catch (IOException | IllegalArgumentException failure) {
             return Reply.text(
                     UNAVAILABLE, "error trying to reach service: " + failure.getMessage() + "\n");

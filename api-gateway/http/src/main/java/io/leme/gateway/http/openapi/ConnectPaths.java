@@ -3,9 +3,9 @@ package io.leme.gateway.http.openapi;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.machinery.codec.BodyFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -19,7 +19,7 @@ record ConnectPaths(
 
     /// A log is text; errors come in the other formats.
     private static final List<String> LOG_FORMATS =
-            Stream.concat(Stream.of("text/plain"), OperationBuilder.ALL_FORMATS.stream()).toList();
+            Stream.concat(Stream.of("text/plain"), BodyFormat.MEDIA_TYPES.stream()).toList();
 
     /// The query parameters of each subresource.
     private static final Map<String, String> PARAMETERS =
@@ -78,7 +78,7 @@ record ConnectPaths(
         String description =
                 "%s the subresource %s of one %s."
                         .formatted(log ? "Reads" : "Connects to", subresource.name(), kind);
-        ObjectNode text = JsonNodeFactory.instance.objectNode().put("type", "string");
+        ObjectNode text = MessageComponent.typed("string");
         return new OperationBuilder(id, "core_v1", description)
                 .build(List.of("200"), log ? LOG_FORMATS : List.of("*/*"), text)
                 .put("x-kubernetes-action", log ? "get" : "connect")

@@ -14,8 +14,7 @@ import java.util.function.Function;
 
 /// Writes the OpenAPI schemas of protobuf messages in their JSON form.
 ///
-/// @param referrer returns a reference to a message, and sees to it that the document has its
-///   schema
+/// @param referrer returns a reference to a message, and ensures that the document has its schema
 record MessageComponent(
         JsonFieldTags tags,
         SchemaDescriptions descriptions,
@@ -81,7 +80,7 @@ record MessageComponent(
             property.put("type", "array").set("items", value);
             addListType(property, field, facts);
         } else if (value.has("$ref")) {
-            // OpenAPI 3.0 ignores whatever stands beside a reference.
+            // OpenAPI 3.0 ignores the siblings of a reference.
             property.putArray("allOf").add(value);
         } else {
             property.setAll(value);
@@ -160,7 +159,7 @@ record MessageComponent(
         List.of(withCommas.split(",", -1)).forEach(schema.putArray(name)::add);
     }
 
-    private static ObjectNode typed(String type) {
+    static ObjectNode typed(String type) {
         return JsonNodeFactory.instance.objectNode().put("type", type);
     }
 }

@@ -1,7 +1,6 @@
 package io.leme.gateway.http.openapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.machinery.codec.BodyFormat;
@@ -49,14 +48,14 @@ record NonResourcePath(
                         "WellKnown",
                         "Reads the OpenID configuration of the issuer of service account tokens.",
                         JSON,
-                        _ -> text()),
+                        _ -> MessageComponent.typed("string")),
                 new NonResourcePath(
                         "/openid/v1/jwks",
                         "getServiceAccountIssuerOpenIDKeyset",
                         "openid",
                         "Reads the public keys of service account tokens.",
                         List.of("application/jwk-set+json"),
-                        _ -> text()));
+                        _ -> MessageComponent.typed("string")));
     }
 
     static NonResourcePath ofGroup(String group) {
@@ -95,7 +94,7 @@ record NonResourcePath(
                 id,
                 tag,
                 "Lists " + listed + ".",
-                OperationBuilder.ALL_FORMATS,
+                BodyFormat.MEDIA_TYPES,
                 components -> components.addSharedKind(kind, SchemaComponents.CORE));
     }
 
@@ -113,9 +112,5 @@ record NonResourcePath(
             }
         }
         return components.add("io.k8s.apimachinery.pkg.version.Info", info);
-    }
-
-    private static ObjectNode text() {
-        return JsonNodeFactory.instance.objectNode().put("type", "string");
     }
 }

@@ -1,14 +1,9 @@
 package io.leme.gateway.http.openapi;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.WireBuffer;
 import io.leme.machinery.meta.BundledText;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,12 +36,8 @@ final class OpenApiV2ProtobufWriter {
     }
 
     static OpenApiV2ProtobufWriter load() {
-        OpenApiV2ProtobufWriter messages = new OpenApiV2ProtobufWriter();
-        messages.read(BundledText.read(OpenApiV2ProtobufWriter.class, TABLE));
-        return messages;
-    }
-
-    private void read(String table) {
+        var writer = new OpenApiV2ProtobufWriter();
+        String table = BundledText.read(OpenApiV2ProtobufWriter.class, TABLE);
         List<Field> fields = new ArrayList<>();
         for (String line : table.lines().filter(each -> !each.startsWith("#")).toList()) {
             if (line.startsWith(" ")) {
@@ -54,22 +45,19 @@ final class OpenApiV2ProtobufWriter {
                 fields.add(new Field(words[0], Integer.parseInt(words[1]), words[2]));
             } else {
                 fields = new ArrayList<>();
-                messages.put(line, fields);
+                writer.messages.put(line, fields);
             }
         }
+        return writer;
     }
 
     byte[] write(JsonNode document) {
-        try {
-            return message(DOCUMENT, document).toByteArray();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        var out = new WireBuffer(1 << 20);
+        message(out, DOCUMENT, document);
+        return out.toArray();
     }
 
-    private ByteString message(String type, JsonNode value) throws IOException {
-        ByteString.Output bytes = ByteString.newOutput();
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
+    private void message(WireBuffer out, String type, JsonNode value) {
         List<Field> fields = messages.getOrDefault(type, List.of());
         for (Field field : fields) {
             if (field.isWhole() && field.takes(value)) {
@@ -81,29 +69,20 @@ final class OpenApiV2ProtobufWriter {
                 if (field.name().equals(each.getKey())) {
                     write(out, field, each.getValue());
                 } else if (isPairOf(field, each.getKey())) {
-                    pair(out, field, each.getKey(), each.getValue());
+                    int pair = out.open(field.number());
+                    out.string(NAME, each.getKey());
+                    write(out, new Field(each.getKey(), VALUE, field.type()), each.getValue());
+                    out.close(pair);
                 }
             }
         }
-        out.flush();
-        return bytes.toByteString();
     }
 
     private static boolean isPairOf(Field field, String key) {
         return field.name().equals("*") || (field.name().equals("x-") && key.startsWith("x-"));
     }
 
-    private void pair(CodedOutputStream out, Field field, String key, JsonNode value)
-            throws IOException {
-        ByteString.Output bytes = ByteString.newOutput();
-        CodedOutputStream pair = CodedOutputStream.newInstance(bytes);
-        pair.writeString(NAME, key);
-        write(pair, new Field(key, VALUE, field.type()), value);
-        pair.flush();
-        out.writeBytes(field.number(), bytes.toByteString());
-    }
-
-    private void write(CodedOutputStream out, Field field, JsonNode value) throws IOException {
+    private void write(WireBuffer out, Field field, JsonNode value) {
         if (field.type().endsWith("[]")) {
             String single = field.type().substring(0, field.type().length() - 2);
             Iterable<JsonNode> values = value.isArray() ? value : List.of(value);
@@ -114,22 +93,21 @@ final class OpenApiV2ProtobufWriter {
         }
         int number = field.number();
         switch (field.type()) {
-            case "text" -> out.writeString(number, value.asText(""));
-            case "flag" -> out.writeBool(number, value.asBoolean(false));
-            case "whole" -> out.writeInt64(number, value.asLong());
-            case "real" -> out.writeDouble(number, value.asDouble());
-            case "any" -> out.writeBytes(number, yaml(value));
-            default -> out.writeBytes(number, message(field.type(), value));
+            case "text" -> out.string(number, value.asText(""));
+            case "flag" -> out.integer(number, value.asBoolean(false) ? 1 : 0);
+            case "whole" -> out.integer(number, value.asLong());
+            case "real" ->
+                    out.fixed(number, Double.doubleToLongBits(value.asDouble()), Double.BYTES);
+            default -> {
+                int start = out.open(number);
+                if (field.type().equals("any")) {
+                    // JSON is a subset of YAML.
+                    out.bytes(YAML, JsonText.compact(value));
+                } else {
+                    message(out, field.type(), value);
+                }
+                out.close(start);
+            }
         }
-    }
-
-    /// Writes a value as YAML, of which JSON is a subset.
-    private static ByteString yaml(JsonNode value) throws IOException {
-        ByteString.Output bytes = ByteString.newOutput();
-        CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-        JsonNode shown = value.isMissingNode() ? JsonNodeFactory.instance.nullNode() : value;
-        out.writeString(YAML, new String(JsonText.compact(shown), StandardCharsets.UTF_8));
-        out.flush();
-        return bytes.toByteString();
     }
 }

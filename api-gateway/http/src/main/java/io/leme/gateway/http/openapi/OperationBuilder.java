@@ -2,16 +2,11 @@ package io.leme.gateway.http.openapi;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.codec.BodyFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// Builds an operation of an OpenAPI 3 document.
 final class OperationBuilder {
-    static final List<String> ALL_FORMATS =
-            Stream.of(BodyFormat.values()).map(BodyFormat::mediaType).toList();
-
     private static final Map<String, String> REASONS =
             Map.of("200", "OK", "201", "Created", "202", "Accepted");
 

@@ -172,7 +172,7 @@ final class ResourcePaths {
         if (custom) {
             return TEXT_FORMATS;
         }
-        List<String> types = new ArrayList<>(OperationBuilder.ALL_FORMATS);
+        List<String> types = new ArrayList<>(BodyFormat.MEDIA_TYPES);
         if (action.streams()) {
             types.add(BodyFormat.JSON.mediaType() + ";stream=watch");
             types.add(BodyFormat.PROTOBUF.mediaType() + ";stream=watch");

@@ -101,7 +101,7 @@ final class SchemaComponents {
         schema.withObjectProperty("properties").set("metadata", metadata);
     }
 
-    /// Says in a schema that it describes a kind.
+    /// Marks a schema as that of a kind.
     static void markAs(ObjectNode schema, GroupVersionKind kind) {
         ArrayNode kinds = schema.withArrayProperty(KINDS);
         ObjectNode added = kindToJson(kind);

@@ -6,26 +6,21 @@ import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.telemetry.RequestMeasurement;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Serves `/healthz`, `/livez` or `/readyz`: `ok`, or one line for each check if one fails or
 /// `?verbose` is set. `?exclude=NAME` skips a check, and `/readyz/NAME` runs a single one.
-public final class HealthHandler implements Handler {
+///
+/// @param name of the probe, such as `readyz`
+public record HealthHandler(String name, List<HealthCheck> checks) implements Handler {
     private static final Logger LOG = LoggerFactory.getLogger(HealthHandler.class);
     private static final int FAILED = 500;
 
-    private final String name;
-    private final List<HealthCheck> checks;
-
-    /// @param name of the probe, such as `readyz`
-    public HealthHandler(String name, List<HealthCheck> checks) {
-        this.name = name;
-        this.checks = List.copyOf(checks);
+    public HealthHandler {
+        checks = List.copyOf(checks);
     }
 
     /// The paths that run a single check.
@@ -41,19 +36,31 @@ public final class HealthHandler implements Handler {
         }
 
         List<String> excluded = exchange.request().query().all("exclude");
-        Map<String, Boolean> results = new LinkedHashMap<>();
+        var text = new StringBuilder();
+        boolean passed = true;
         for (HealthCheck check : checks) {
-            if (!excluded.contains(check.name())) {
-                results.put(check.name(), passes(check));
+            if (excluded.contains(check.name())) {
+                text.append("[+]").append(check.name()).append(" excluded: ok\n");
+            } else if (passes(check)) {
+                text.append("[+]").append(check.name()).append(" ok\n");
+            } else {
+                text.append("[-]").append(check.name()).append(" failed: reason withheld\n");
+                passed = false;
             }
         }
-
-        boolean passed = !results.containsValue(false);
         boolean verbose = exchange.request().query().first("verbose").isPresent();
         if (passed && !verbose) {
             return Reply.text(Reply.OK, "ok");
         }
-        return Reply.text(passed ? Reply.OK : FAILED, lines(results, excluded, passed));
+        for (String each : excluded) {
+            if (checks.stream().noneMatch(check -> check.name().equals(each))) {
+                text.append("warn: some health checks cannot be excluded: no matches for \"")
+                        .append(each)
+                        .append("\"\n");
+            }
+        }
+        text.append(name).append(passed ? " check passed\n" : " check failed\n");
+        return Reply.text(passed ? Reply.OK : FAILED, text.toString());
     }
 
     private Reply one(String only) {
@@ -71,28 +78,6 @@ public final class HealthHandler implements Handler {
     private static Reply passed() {
         return new Reply.Full(Reply.OK, List.of(), "ok".getBytes(StandardCharsets.UTF_8))
                 .with("content-type", "text/plain; charset=utf-8");
-    }
-
-    private String lines(Map<String, Boolean> results, List<String> excluded, boolean passed) {
-        var text = new StringBuilder();
-        for (HealthCheck check : checks) {
-            Boolean result = results.get(check.name());
-            if (result == null) {
-                text.append("[+]").append(check.name()).append(" excluded: ok\n");
-            } else if (result) {
-                text.append("[+]").append(check.name()).append(" ok\n");
-            } else {
-                text.append("[-]").append(check.name()).append(" failed: reason withheld\n");
-            }
-        }
-        for (String each : excluded) {
-            if (checks.stream().noneMatch(check -> check.name().equals(each))) {
-                text.append("warn: some health checks cannot be excluded: no matches for \"")
-                        .append(each)
-                        .append("\"\n");
-            }
-        }
-        return text.append(name).append(passed ? " check passed\n" : " check failed\n").toString();
     }
 
     private boolean passes(HealthCheck check) {

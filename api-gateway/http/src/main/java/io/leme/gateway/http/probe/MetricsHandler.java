@@ -2,12 +2,10 @@ package io.leme.gateway.http.probe;
 
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
-import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /// Serves `/metrics` and `/metrics/slis` in the text format of Prometheus.
 public record MetricsHandler(RequestMetrics metrics) implements Handler {
@@ -23,7 +21,6 @@ public record MetricsHandler(RequestMetrics metrics) implements Handler {
     }
 
     private static Reply reply(String text) {
-        byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        return new Reply.Full(Reply.OK, List.of(new HttpField("content-type", TYPE)), body);
+        return Reply.of(Reply.OK, TYPE, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -29,14 +29,9 @@ record PatchHandler(PatchReader patches, RequestBodyDecoder bodies, ResponseEnco
         byte[] body = call.request().body().get();
         ResourceAudit.requestPatch(call, type);
         var patch = read(call, type, body);
+        String subresource = call.info().subresource();
         var written =
-                call.resource()
-                        .patch(
-                                call.context(),
-                                call.name(),
-                                call.info().subresource(),
-                                patch,
-                                options);
+                call.resource().patch(call.context(), call.name(), subresource, patch, options);
         return responses.written(call, negotiated, written);
     }
 
@@ -60,12 +55,13 @@ record PatchHandler(PatchReader patches, RequestBodyDecoder bodies, ResponseEnco
     private Resource.Written apply(ResourceCall call) {
         var options = WriteOptions.forApply(call.request().query());
         ResourceAudit.requestPatch(call, PatchType.APPLY);
+        String subresource = call.info().subresource();
         ObjectNode configuration;
         try {
             configuration = bodies.configuration(call, options);
         } catch (ApiException wrong) {
             // A subresource creates no object, so a missing one is reported first.
-            if (!call.info().subresource().isEmpty()) {
+            if (!subresource.isEmpty()) {
                 var _ = call.resource().get(call.name(), "");
             }
             throw wrong;
@@ -74,11 +70,6 @@ record PatchHandler(PatchReader patches, RequestBodyDecoder bodies, ResponseEnco
             throw ApiErrors.badRequest("metadata.managedFields must be nil");
         }
         return call.resource()
-                .apply(
-                        call.context(),
-                        call.name(),
-                        call.info().subresource(),
-                        configuration,
-                        options);
+                .apply(call.context(), call.name(), subresource, configuration, options);
     }
 }

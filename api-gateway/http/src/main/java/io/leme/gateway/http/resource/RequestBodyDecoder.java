@@ -10,8 +10,6 @@ import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// Decodes request bodies and the options of writes.
 record RequestBodyDecoder(ObjectDecoder decoder) {
@@ -71,10 +69,6 @@ record RequestBodyDecoder(ObjectDecoder decoder) {
 
     private static BodyFormat format(ResourceCall call) {
         return BodyFormat.ofContentType(call.request().header("content-type"))
-                .orElseThrow(() -> ApiErrors.unsupportedMediaType(mediaTypes()));
-    }
-
-    private static List<String> mediaTypes() {
-        return Stream.of(BodyFormat.values()).map(BodyFormat::mediaType).toList();
+                .orElseThrow(() -> ApiErrors.unsupportedMediaType(BodyFormat.MEDIA_TYPES));
     }
 }

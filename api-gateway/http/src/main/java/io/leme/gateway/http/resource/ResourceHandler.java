@@ -50,13 +50,13 @@ public final class ResourceHandler implements Handler {
         var responses = new ResponseEncoder(reusing, encodings, clock);
         var bodies = new RequestBodyDecoder(decoder);
         var simple = new VerbHandlers(bodies, responses);
+        var pace = new WatchWriteInterval(nanoTime);
+        var watches = new WatchHandler(reusing, responses, encodings, clock, pace);
         this.verbs =
                 Map.of(
                         "get", simple::get,
                         "list", simple::list,
-                        "watch",
-                                new WatchHandler(reusing, responses, encodings, clock, nanoTime)
-                                        ::handle,
+                        "watch", watches::handle,
                         "create", simple::create,
                         "update", simple::update,
                         "patch", new PatchHandler(patches, bodies, responses)::handle,

@@ -37,11 +37,17 @@ final class ResponseEncoder {
     /// Work on a smaller object is covered by the charge that every request has.
     private static final int SMALL_BYTES = 16 * 1024;
 
+    private static final int MAX_CACHED_HEADERS = 1000;
+    private static final int MAX_CACHED_HEADER_CHARS = 500;
+
     private final ProtobufWriter writer;
     private final SharedEncodings encodings;
     private final InstantSource clock;
-    private final MediaTypeCache mediaTypes = new MediaTypeCache();
+    private final Map<Accept, NegotiatedMediaType> mediaTypes = new ConcurrentHashMap<>();
     private final EncodingCache items = new EncodingCache(Runtime.getRuntime().maxMemory() / 32);
+
+    /// The key of a cached negotiation. Clients send few different `Accept` headers.
+    private record Accept(String header, NegotiatedMediaType.ResponseKind kind, boolean protobuf) {}
 
     ResponseEncoder(ProtobufWriter writer, SharedEncodings encodings, InstantSource clock) {
         this.encodings = encodings;
@@ -53,7 +59,18 @@ final class ResponseEncoder {
     /// over WebSocket.
     NegotiatedMediaType accepted(ResourceCall call, NegotiatedMediaType.ResponseKind shape) {
         boolean hasProtobuf = !isCustom(call) && call.request().header("upgrade").isEmpty();
-        return mediaTypes.negotiate(call.request().header("accept"), shape, hasProtobuf);
+        var key = new Accept(call.request().header("accept"), shape, hasProtobuf);
+        NegotiatedMediaType known = mediaTypes.get(key);
+        if (known == null) {
+            known = NegotiatedMediaType.negotiate(key.header(), shape, hasProtobuf);
+            if (mediaTypes.size() >= MAX_CACHED_HEADERS) {
+                mediaTypes.clear();
+            }
+            if (key.header().length() <= MAX_CACHED_HEADER_CHARS) {
+                mediaTypes.put(key, known);
+            }
+        }
+        return known;
     }
 
     private boolean isCustom(ResourceCall call) {
@@ -150,7 +167,7 @@ final class ResponseEncoder {
         };
     }
 
-    /// Charges a read for the work on its largest object. A write has paid for its response
+    /// Charges a read for the work on its largest object. A write was charged for its response
     /// already.
     private static void requireWorkspace(
             ResourceCall call, NegotiatedMediaType negotiated, List<ApiObject> objects) {
@@ -220,44 +237,6 @@ final class ResponseEncoder {
 
     private static List<HttpField> contentType(NegotiatedMediaType negotiated) {
         return List.of(new HttpField("content-type", negotiated.encoding().mediaType()));
-    }
-
-    /// Remembers the media types that were negotiated, because clients send few different `Accept`
-    /// headers.
-    ///
-    /// Threads: any.
-    private static final class MediaTypeCache {
-        private static final int MAX_CACHED = 1000;
-
-        /// Longer headers are not remembered.
-        private static final int MAX_HEADER_LENGTH = 500;
-
-        private final Map<Key, NegotiatedMediaType> negotiated = new ConcurrentHashMap<>();
-
-        private record Key(
-                String acceptHeader, NegotiatedMediaType.ResponseKind kind, boolean hasProtobuf) {}
-
-        /// As [NegotiatedMediaType#negotiate].
-        NegotiatedMediaType negotiate(
-                String acceptHeader, NegotiatedMediaType.ResponseKind kind, boolean hasProtobuf) {
-            Key key = new Key(acceptHeader, kind, hasProtobuf);
-            NegotiatedMediaType known = negotiated.get(key);
-            if (known == null) {
-                known = NegotiatedMediaType.negotiate(acceptHeader, kind, hasProtobuf);
-                remember(key, known);
-            }
-            return known;
-        }
-
-        private void remember(Key key, NegotiatedMediaType type) {
-            if (key.acceptHeader().length() > MAX_HEADER_LENGTH) {
-                return;
-            }
-            if (negotiated.size() >= MAX_CACHED) {
-                negotiated.clear();
-            }
-            negotiated.put(key, type);
-        }
     }
 
     /// Encodes lists as protobuf in two passes, because the length of a list comes before its

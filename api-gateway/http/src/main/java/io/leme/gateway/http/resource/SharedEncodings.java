@@ -1,9 +1,7 @@
 package io.leme.gateway.http.resource;
 
 import io.leme.gateway.http.request.NegotiatedMediaType;
-import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.storage.WatchSignal;
-import io.leme.machinery.codec.BodyFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,9 +14,7 @@ final class SharedEncodings {
 
     /// @param compressedEvent the type of event, for a whole event in gzip
     private record Form(
-            BodyFormat encoding,
-            Representation representation,
-            Optional<WatchSignal.ChangeType> compressedEvent) {}
+            NegotiatedMediaType type, Optional<WatchSignal.ChangeType> compressedEvent) {}
 
     /// Objects without the head of an event.
     RecentEncodings objects(NegotiatedMediaType type) {
@@ -30,8 +26,6 @@ final class SharedEncodings {
     }
 
     private RecentEncodings of(NegotiatedMediaType type, Optional<WatchSignal.ChangeType> change) {
-        return forms.computeIfAbsent(
-                new Form(type.encoding(), type.representation(), change),
-                _ -> new RecentEncodings());
+        return forms.computeIfAbsent(new Form(type, change), _ -> new RecentEncodings());
     }
 }

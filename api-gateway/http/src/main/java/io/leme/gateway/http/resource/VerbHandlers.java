@@ -14,8 +14,6 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 
 /// Handles the verbs that take few steps, for all resources; see also [PatchHandler] and
 /// [WatchHandler].
@@ -138,14 +136,7 @@ record VerbHandlers(RequestBodyDecoder bodies, ResponseEncoder responses) {
         var selection = ListOptions.forList(call.request().query());
         var options = bodies.deleteOptions(call);
         if (bodies.isUnsafe(options)) {
-            throw ApiErrors.invalidOptions(
-                    "DeleteOptions",
-                    List.of(
-                            FieldError.invalid(
-                                    "ignoreStoreReadErrorWithClusterBreakingPotential",
-                                    true,
-                                    "is not allowed with DELETECOLLECTION, try again after"
-                                            + " removing the option")));
+            options.requireValidForCollection();
         }
         var matched =
                 call.resource()

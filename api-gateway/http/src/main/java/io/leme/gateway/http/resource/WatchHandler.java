@@ -16,29 +16,14 @@ import io.leme.machinery.meta.status.ApiStatus;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /// Streams changes of objects from a resource version on, as JSON lines or protobuf frames.
-final class WatchHandler {
-    private final ProtobufWriter writer;
-    private final ResponseEncoder responses;
-    private final InstantSource clock;
-    private final WatchWriteInterval pace;
-    private final SharedEncodings encodings;
-
-    WatchHandler(
-            ProtobufWriter writer,
-            ResponseEncoder responses,
-            SharedEncodings encodings,
-            InstantSource clock,
-            LongSupplier nanoTime) {
-        this.encodings = encodings;
-        this.writer = writer;
-        this.responses = responses;
-        this.clock = clock;
-        this.pace = new WatchWriteInterval(nanoTime);
-    }
-
+record WatchHandler(
+        ProtobufWriter writer,
+        ResponseEncoder responses,
+        SharedEncodings encodings,
+        InstantSource clock,
+        WatchWriteInterval pace) {
     Reply handle(ResourceCall call) {
         NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.STREAM);
         WatchEventObject content = content(call, negotiated.representation());
@@ -58,7 +43,7 @@ final class WatchHandler {
         return stream(watch, events);
     }
 
-    /// Only a watch list is, and not over WebSocket.
+    /// Only a watch list is compressed, and not over WebSocket.
     private static boolean isCompressed(ResourceCall call, ListOptions options) {
         return call.exchange().compressesWatchList()
                 && options.sendInitialEvents().orElse(false)

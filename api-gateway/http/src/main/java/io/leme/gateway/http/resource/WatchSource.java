@@ -45,28 +45,22 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
     /// @return false at the end of the watch
     private boolean writeNext(Reply.Sink sink, TimeSlice slice) throws InterruptedException {
         List<Message> messages = new ArrayList<>();
-        boolean open = add(watch.next(), messages);
-        int bytes = Message.size(messages);
-        while (open && bytes < pace.writeBytes()) {
-            WatchSignal ready = watch.poll();
-            if (ready == null) {
-                break;
-            }
-            open = add(ready, messages);
-            bytes += open ? messages.getLast().size() : 0;
-        }
+        State state =
+                add(watch.next(), messages)
+                        ? poll(messages, messages.getLast().size())
+                        : State.ENDED;
         if (messages.isEmpty()) {
-            return open;
+            return false;
         }
         events.complete(messages);
         long now = pace.nanoTime();
-        boolean there = sink.write(messages);
-        if (open && there && bytes < pace.writeBytes()) {
+        boolean connected = sink.write(messages);
+        if (connected && state == State.WAITING) {
             pace.await(now);
         } else {
             slice.check();
         }
-        return open && there;
+        return connected && state != State.ENDED;
     }
 
     @Override
@@ -84,13 +78,13 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
 
     @Override
     public State take(List<Message> messages) {
-        State state = poll(messages);
+        State state = poll(messages, 0);
         events.complete(messages);
         return state;
     }
 
-    private State poll(List<Message> messages) {
-        int bytes = 0;
+    private State poll(List<Message> messages, int bytesSoFar) {
+        int bytes = bytesSoFar;
         while (bytes < pace.writeBytes()) {
             WatchSignal ready = watch.poll();
             if (ready == null) {

@@ -2,6 +2,7 @@ package io.leme.gateway.http.wire;
 
 import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.HttpField;
+import io.leme.gateway.http.Reply;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.DecoderResultProvider;
 import io.netty.handler.codec.http.HttpContent;
@@ -22,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The response of a backend, whose body is still to be read.
 public final class BackendResponse {
-    private static final int SWITCHING_PROTOCOLS = 101;
     private static final int MAX_HEADER_BYTES = 64 * 1024;
     private static final int MAX_INTERIM_RESPONSES = 5;
     private static final int MAX_ERROR_BYTES = 50_000;
@@ -90,7 +90,7 @@ public final class BackendResponse {
     }
 
     public boolean isUpgrade() {
-        return code() == SWITCHING_PROTOCOLS;
+        return code() == Reply.SWITCHING_PROTOCOLS;
     }
 
     public List<HttpField> fields() {

@@ -76,7 +76,7 @@ public final class WebSocketConnection implements DuplexStream {
         return out;
     }
 
-    /// Says that the session has ended as planned, and closes the connection.
+    /// Sends a normal close frame, and closes the connection.
     @Override
     public void close() {
         if (closed.getAndSet(true)) {

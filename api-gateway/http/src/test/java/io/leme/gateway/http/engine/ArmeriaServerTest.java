@@ -3,6 +3,7 @@ package io.leme.gateway.http.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.tls.Identity;
+import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.http.Reply;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.pki.CertificateProfile;
@@ -21,6 +22,7 @@ import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -40,6 +42,7 @@ class ArmeriaServerTest {
                 ArmeriaServer.start(
                         address,
                         before,
+                        ServingSettings.STANDARD,
                         _ -> Reply.text(200, "fine"),
                         MemoryBudget.ofHeap(System::nanoTime))) {
             assertThat(greeting(server.address())).isEqualTo(expected(before));
@@ -59,7 +62,7 @@ class ArmeriaServerTest {
         Identity client =
                 keys.identity("client", CertificateProfile.client(name + "-authority")).read();
         return new TlsSettings(
-                List.of(own.certificate()), own.key(), List.of(client.certificate()));
+                List.of(own.certificate()), own.key(), List.of(client.certificate()), Map.of());
     }
 
     private static List<String> expected(TlsSettings tls) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.tls.Identity;
+import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
@@ -65,7 +67,8 @@ class StalledClientsTest {
         server =
                 ArmeriaServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new TlsSettings(List.of(own.certificate()), own.key(), List.of()),
+                        new TlsSettings(List.of(own.certificate()), own.key(), List.of(), Map.of()),
+                        ServingSettings.STANDARD,
                         this::answer,
                         budget);
         tls = SSLContext.getInstance("TLS");

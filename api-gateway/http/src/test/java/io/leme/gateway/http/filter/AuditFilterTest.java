@@ -20,6 +20,7 @@ import io.leme.machinery.memory.Reservation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,9 +130,11 @@ class AuditFilterTest {
             String path, String query, String remote, Map<String, String> headers) {
         return new Request(
                 "GET",
+                query.isEmpty() ? path : path + "?" + query,
                 path,
                 Query.parse(query),
                 name -> Stream.ofNullable(headers.get(name)).toList(),
+                Set::of,
                 new Credentials(List.of(), Optional.empty()),
                 remote,
                 () -> new byte[0]);

@@ -85,6 +85,7 @@ class FrontProxyHandlerTest {
                 new Request(
                         "GET",
                         "/",
+                        "/",
                         Query.EMPTY,
                         name -> fields.getOrDefault(name, List.of()),
                         fields::keySet,

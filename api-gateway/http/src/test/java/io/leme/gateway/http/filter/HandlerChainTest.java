@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -297,9 +298,11 @@ class HandlerChainTest {
         Optional<String> bearer = token.isEmpty() ? Optional.empty() : Optional.of(token);
         return new Request(
                 method,
+                query.received().isEmpty() ? path : path + "?" + query.received(),
                 path,
                 query,
                 name -> Optional.ofNullable(headers.get(name)).map(List::of).orElse(List.of()),
+                Set::of,
                 new Credentials(List.of(), bearer),
                 "test",
                 () -> new byte[0]);

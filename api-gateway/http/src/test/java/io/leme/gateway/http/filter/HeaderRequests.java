@@ -26,6 +26,7 @@ final class HeaderRequests {
         return new Exchange(
                 new Request(
                         "GET",
+                        target,
                         parts[0],
                         parts.length == 1 ? Query.EMPTY : Query.parse(parts[1]),
                         name -> headers.getOrDefault(name, List.of()),

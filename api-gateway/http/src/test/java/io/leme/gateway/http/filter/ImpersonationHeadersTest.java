@@ -94,6 +94,7 @@ class ImpersonationHeadersTest {
                 new Request(
                         "GET",
                         "/api",
+                        "/api",
                         Query.EMPTY,
                         name -> headers.getOrDefault(name, List.of()),
                         headers::keySet,

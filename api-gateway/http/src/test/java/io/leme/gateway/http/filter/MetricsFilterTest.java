@@ -14,6 +14,7 @@ import io.leme.gateway.telemetry.Samples;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -130,8 +131,10 @@ class MetricsFilterTest {
                         new Request(
                                 method,
                                 path,
+                                path,
                                 Query.EMPTY,
                                 _ -> List.of(),
+                                Set::of,
                                 credentials,
                                 "test",
                                 () -> new byte[0])),

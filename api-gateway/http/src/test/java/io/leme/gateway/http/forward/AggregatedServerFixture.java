@@ -226,6 +226,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
                 new Exchange(
                         new Request(
                                 method,
+                                path + "?a=b%20c",
                                 path,
                                 Query.parse("a=b%20c"),
                                 name -> Stream.ofNullable(headers.get(name)).toList(),

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -191,8 +192,10 @@ class ResponseEncoderTest {
                 new Request(
                         "GET",
                         "/",
+                        "/",
                         query,
                         _ -> List.of(),
+                        Set::of,
                         new Credentials(List.of(), Optional.empty()),
                         "test",
                         () -> new byte[0]);

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BiFunction;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
@@ -165,9 +166,11 @@ class StreamBudgetTest {
                 new Exchange(
                         new Request(
                                 "GET",
+                                String.join("?", parts),
                                 parts[0],
                                 query,
                                 name -> headers.getOrDefault(name, List.of()),
+                                Set::of,
                                 new Credentials(List.of(), Optional.empty()),
                                 "",
                                 () -> new byte[0]));
