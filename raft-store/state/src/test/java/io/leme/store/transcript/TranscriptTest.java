@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class TranscriptTest {
-    private static final Path TRANSCRIPTS = Path.of("src/test/resources/transcripts");
+    private static final Path TRANSCRIPTS =
+            Path.of(
+                    System.getProperty("leme.root"),
+                    "raft-store/state/src/test/resources/transcripts");
 
     /// Told by the hub's own interpreter, in package `watch`.
     private static final Path WATCH_STORIES = TRANSCRIPTS.resolve("watch");

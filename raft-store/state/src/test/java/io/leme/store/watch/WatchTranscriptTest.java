@@ -13,7 +13,10 @@ import org.junit.jupiter.api.TestFactory;
 /// Each file of `transcripts/watch` is a story that must come out as it is written. Run with
 /// `-Dleme.transcripts=rewrite` to write down what comes out instead, for review as a diff.
 class WatchTranscriptTest {
-    private static final Path STORIES = Path.of("src/test/resources/transcripts/watch");
+    private static final Path STORIES =
+            Path.of(
+                    System.getProperty("leme.root"),
+                    "raft-store/state/src/test/resources/transcripts/watch");
 
     @TestFactory
     Stream<DynamicTest> everyStoryComesOutAsWritten() throws IOException {

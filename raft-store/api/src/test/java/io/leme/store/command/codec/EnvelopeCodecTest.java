@@ -24,7 +24,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class EnvelopeCodecTest {
-    private static final Path GOLDEN = Path.of("src/test/resources/golden/command");
+    private static final Path GOLDEN =
+            Path.of(
+                    System.getProperty("leme.root"),
+                    "raft-store/api/src/test/resources/golden/command");
 
     static Stream<String> samples() {
         return Samples.all().keySet().stream();

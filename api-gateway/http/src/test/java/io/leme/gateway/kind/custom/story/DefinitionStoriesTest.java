@@ -37,7 +37,9 @@ class DefinitionStoriesTest {
             Path.of(
                     System.getProperty(
                             "leme.stories",
-                            "src/test/resources/io/leme/gateway/kind/custom/story"));
+                            System.getProperty("leme.root")
+                                    + "/api-gateway/http/src/test/resources"
+                                    + "/io/leme/gateway/kind/custom/story"));
     private static final String SUFFIX = ".jsonl.gz";
 
     /// A story mostly waits for kube-apiserver's fixed delays.
