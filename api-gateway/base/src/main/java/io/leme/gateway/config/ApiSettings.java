@@ -35,7 +35,7 @@ public record ApiSettings(
         Activity activity) {
     public static final Duration DEFAULT_MAX_RULE_AGE = Duration.ofSeconds(10);
 
-    /// The settings of a gateway that is told nothing else.
+    /// The default settings.
     public static final ApiSettings STANDARD =
             defaults(AuthorizationSettings.ByFlags.STANDARD, false, ServiceRouting.CLUSTER_IP);
 

@@ -12,8 +12,7 @@
 /// raises an [io.leme.machinery.meta.status.ApiException] with the exact Status body.
 ///
 /// Subpackages: `status` for errors, `selector` for label and field selectors, `option` for request
-/// options, and `format` for the syntax of names, addresses and quantities. Used by every package
-/// of the gateway.
+/// options, and `format` for the syntax of names, addresses and quantities.
 @NullMarked
 package io.leme.machinery.meta;
 

@@ -23,7 +23,7 @@ public final class Informers implements AutoCloseable {
     private final ComponentPause pause = new ComponentPause();
 
     /// @param transport of a user who may list and watch all kinds
-    /// @param memory is told by how many bytes the cached objects have grown or shrunk
+    /// @param memory gets the bytes by which the cached objects have grown or shrunk
     public Informers(ApiTransport transport, LongConsumer memory) {
         this.memory = memory;
         this.transport = transport;

@@ -21,7 +21,7 @@ final class ObjectCache {
 
     private final LongConsumer memory;
 
-    /// @param memory is told by how many bytes the cache has grown or shrunk
+    /// @param memory gets the bytes by which the cache has grown or shrunk
     ObjectCache(LongConsumer memory) {
         this.memory = memory;
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///   stream is no longer read; the response that exceeds the limit is still buffered whole
 /// @param executor completes futures and calls listeners; null for threads of the client's own
 /// @param user whose password authenticates the client; null for none
-/// @param observer is told about all calls; null for none
+/// @param observer is notified of all calls; null for none
 /// @param namespace the prefix of all keys in the store; empty for none
 public record ClientSettings(
         List<Endpoint> endpoints,

@@ -89,7 +89,7 @@ Comparison:
 
 Store:
   type: object
-  description: A store of the gateway. The subresource top shows what loads and fills it.
+  description: A store of the gateway. The subresource top shows its request rate and size by prefix and client.
   properties:
     time: {type: string, format: date-time, description: When the gateway read the counters.}
     revision: *revision

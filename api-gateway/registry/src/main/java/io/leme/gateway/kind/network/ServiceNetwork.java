@@ -14,7 +14,7 @@ import java.util.Optional;
 public record ServiceNetwork(List<AddressRange> ranges, PortRange nodePorts) {
     private static final PortRange STANDARD_PORTS = new PortRange(30_000, 32_767);
 
-    /// That of a gateway that is told no other.
+    /// The default network.
     public static final ServiceNetwork STANDARD =
             new ServiceNetwork(IpNetwork.parse("10.96.0.0/16").orElseThrow());
 

@@ -56,7 +56,7 @@ public final class KeyJournal implements WatchListener, AutoCloseable {
     }
 
     /// @param ignored the events that begin no difference
-    /// @param memory is told by how many bytes the journal has grown or shrunk, and says whether it
+    /// @param memory gets the bytes by which the journal has grown or shrunk, and says whether it
     ///   may keep that size
     KeyJournal(long revision, Predicate<WatchEvent> ignored, LongPredicate memory) {
         this.revision = revision;

@@ -64,7 +64,7 @@ public final class KeyRestorer {
         return call(() -> client.kv().get(marker).revision());
     }
 
-    /// @param memory is told by how many bytes the journal has grown or shrunk, and says whether it
+    /// @param memory gets the bytes by which the journal has grown or shrunk, and says whether it
     ///   may keep that size
     public KeyJournal save(long revision, LongPredicate memory) {
         var journal = new KeyJournal(revision, this::isIgnored, memory);

@@ -39,7 +39,7 @@ public final class OpenWatches {
 
     private record Key(String namespace, String value) {}
 
-    /// @param count is told 1 for each watch that opens, and -1 for each that ends
+    /// @param count receives 1 for each watch that opens, and -1 for each that ends
     public OpenWatches(WatchedType source, IntConsumer count) {
         this.source = source;
         this.history = source.history();

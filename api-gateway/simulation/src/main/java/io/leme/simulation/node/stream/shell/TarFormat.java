@@ -84,7 +84,7 @@ final class TarFormat {
 
     /// The next member; null at the end of the archive, which may come before that of the stream.
     ///
-    /// @param hold is told the size of a content before it is read, and may refuse it
+    /// @param hold gets the size of a content before it is read, and may refuse it
     static @Nullable Member read(InputStream in, LongConsumer hold) throws IOException {
         String longName = "";
         for (byte[] header = readHeader(in); header != null; header = readHeader(in)) {
