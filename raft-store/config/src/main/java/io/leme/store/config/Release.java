@@ -39,6 +39,6 @@ public final class Release {
 
     private static String lemeVersion() {
         String version = Release.class.getPackage().getImplementationVersion();
-        return version == null ? "0.1.0-SNAPSHOT" : version;
+        return version == null ? "unknown" : version;
     }
 }
