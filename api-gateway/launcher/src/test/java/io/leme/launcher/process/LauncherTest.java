@@ -90,7 +90,7 @@ class LauncherTest {
                 tree.resolve("mvnw"),
                 "#!/bin/sh\necho \"$@\"\necho '[INFO] Building Leme wire 1.0   [3/10]'\n");
 
-        assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--unknown"))
+        assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--nodes=x"))
                 .contains("[3/10] wire", "'./leme build' trains one")
                 .doesNotContain("training");
         assertThat(tree.resolve("target/leme-build.log"))

@@ -58,7 +58,11 @@ public final class HelpMain {
 
     private static Optional<String> builtIn(CommandLine line, CommandSpec root) {
 
-        if (line.command().equals(root) || line.hasUnknownCommand()) {
+        // A mistyped flag of `up` is reported before a checkout is built. Most other commands
+        // accept flags that the tree does not declare.
+        if (line.command().equals(root)
+                || line.command().equals(GatewayCommands.UP)
+                || line.hasUnknownCommand()) {
             line.check();
         }
         return switch (line.command().name()) {

@@ -92,6 +92,7 @@ class CommandTreeTest {
         assertThat(answer("help stoer", 1)).contains("'store'");
         assertThat(answer("snapshot svae --help", 2))
                 .contains("'snapshot svae'; did you mean 'save'?");
+        assertThat(answer("up --node 3", 2)).contains("did you mean '--nodes'?");
         assertThat(answer("xyzzy", 1)).doesNotContain("did you mean");
         assertThat(answer("completion csh", 2)).contains("bash, zsh and fish");
     }
