@@ -17,7 +17,8 @@ import io.leme.machinery.meta.status.StatusReason;
 ///
 /// @param catalog the served resources
 /// @param context as whom it creates them
-public record IdempotentCreator(ResourceCatalog catalog, WriteOptions options, RequestContext context) {
+public record IdempotentCreator(
+        ResourceCatalog catalog, WriteOptions options, RequestContext context) {
     public IdempotentCreator(ResourceCatalog catalog, WriteOptions options) {
         this(catalog, options, RequestContext.GATEWAY);
     }

@@ -14,7 +14,8 @@ import java.util.List;
 /// classes. It is idempotent and may run in several gateways at once: existing objects are left
 /// unchanged.
 public final class SystemObjectsBootstrap {
-    public static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
+    public static final GroupVersionResource NAMESPACES =
+            new GroupVersionResource("", "v1", "namespaces");
 
     private static final GroupVersionResource PRIORITIES =
             new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");

@@ -158,7 +158,8 @@ public final class EncryptionFile {
                                     + " config file");
             case "extensions" ->
                     Optional.of(
-                            "'extensions' group has been removed and cannot be used for" + " encryption");
+                            "'extensions' group has been removed and cannot be used for"
+                                    + " encryption");
             case ANY ->
                     Optional.of("encrypting the same resource across groups is not supported")
                             .filter(_ -> !resource.equals(EVERYTHING));

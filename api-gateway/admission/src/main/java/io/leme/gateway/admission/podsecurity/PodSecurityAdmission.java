@@ -246,10 +246,11 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
                 .warnings(standard);
     }
 
-    /// A change of an existing pod. Pods that violate a standard that is newer than they are can still
-    /// be labelled and deleted.
+    /// A change of an existing pod. Pods that violate a standard that is newer than they are can
+    /// still be labelled and deleted.
     record PodUpdate(ObjectNode before, ObjectNode after) {
-        /// Whether it changes anything that needs a new decision: an image, or the set of containers.
+        /// Whether it changes anything that needs a new decision: an image, or the set of
+        /// containers.
         boolean isRelevant() {
             return ContainerView.LISTS.stream().anyMatch(this::changes);
         }

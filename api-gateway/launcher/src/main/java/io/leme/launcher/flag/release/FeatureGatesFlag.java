@@ -144,8 +144,8 @@ public final class FeatureGatesFlag {
         }
     }
 
-    /// What the gateway does about a gate that is not at its default, from the table `gate-support.txt`
-    /// beside this class.
+    /// What the gateway does about a gate that is not at its default, from the table
+    /// `gate-support.txt` beside this class.
     enum GateSupport {
         /// It behaves as kube-apiserver does.
         WORKS,
