@@ -39,8 +39,9 @@ public final class ReloadedFile<T> implements Supplier<T> {
     public ReloadedFile(Function<Optional<T>, T> reader, Path... files) {
         this.files = List.of(files);
         this.reader = reader;
-        this.contents = contents();
+        List<ByteBuffer> before = contents();
         this.value = reader.apply(Optional.empty());
+        this.contents = unlessChanged(before);
     }
 
     /// For a value that the caller has just read from the files. The first check reads them again,
@@ -105,7 +106,7 @@ public final class ReloadedFile<T> implements Supplier<T> {
         T previous = value;
         try {
             value = reader.apply(Optional.of(previous));
-            contents = now;
+            contents = unlessChanged(now);
             lastError = "";
             if (!value.equals(previous)) {
                 LOG.info("Reloaded {}", files.getFirst());
@@ -117,6 +118,11 @@ public final class ReloadedFile<T> implements Supplier<T> {
             }
         }
         return !value.equals(previous);
+    }
+
+    /// Empty if the files have changed while the reader ran, because it may have seen either state.
+    private List<ByteBuffer> unlessChanged(List<ByteBuffer> before) {
+        return contents().equals(before) ? before : List.of();
     }
 
     private List<ByteBuffer> contents() {
