@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Connects to an aggregated API server, with the gateway's present certificate.
+/// Connects to an aggregated API server, with the gateway's current certificate.
 ///
-/// Threads: the one that checks the server calls [#renew], before any other uses the connections.
+/// Threads: the availability check calls [#renew] before other threads use the connections.
 public final class RemoteConnections {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteConnections.class);
 

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Presents an identity with its whole chain, whichever authorities the other side names, as etcd
 /// and Kubernetes do. A key store of the JDK would refuse a chain that is not in order.
 ///
-/// Threads: any. A handshake refers to an identity by an alias, so it ends with the one that it
-/// began with, even if that is replaced meanwhile.
+/// Threads: any. A handshake refers to an identity by an alias, so replacing the identity does not
+/// affect handshakes in progress.
 public class IdentityKeyManager extends X509ExtendedKeyManager {
     /// The current and the previous identity, as a server and as a client.
     private static final int MAX_ALIASES = 4;

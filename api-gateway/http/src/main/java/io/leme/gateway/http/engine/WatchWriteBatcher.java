@@ -262,8 +262,7 @@ final class WatchWriteBatcher {
     static final class WatchWriteScheduler {
         private static final int BATCHERS = 8;
 
-        /// So many streams in a row get the same batcher, so that a few watchers share a wake-up
-        /// and a buffer too.
+        /// The number of consecutive streams that share a batcher, and thus a wake-up and a buffer.
         private static final int STREAMS_IN_A_ROW = 16;
 
         private final List<WatchWriteBatcher> batchers;

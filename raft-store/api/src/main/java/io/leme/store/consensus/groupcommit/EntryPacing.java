@@ -29,8 +29,8 @@ public final class EntryPacing {
     /// entries.
     private static final Duration ENVELOPE_SERVICE = Duration.ofNanos(2_500_000);
 
-    /// That limit applies from this round trip on, because busy processors alone can cause a
-    /// shorter one, and more envelopes would only add to their load.
+    /// The shortest round trip at which that limit applies. A shorter one may be due to busy
+    /// processors, and more envelopes would only add to their load.
     private static final Duration DISTANT = Duration.ofMillis(10);
 
     /// A third or later batch leaves only while fewer bytes than this are in flight.
