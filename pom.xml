@@ -37,6 +37,7 @@
     <module>api-gateway/machinery</module>
     <module>api-gateway/base</module>
     <module>api-gateway/storage</module>
+    <module>api-gateway/etcd</module>
     <module>api-gateway/api</module>
     <module>api-gateway/access</module>
     <module>api-gateway/registry</module>

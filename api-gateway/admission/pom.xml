@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.leme</groupId>
-      <artifactId>leme-gateway-registry</artifactId>
+      <artifactId>leme-gateway-access</artifactId>
       <version>${project.version}</version>
     </dependency>
   </dependencies>
@@ -55,6 +55,12 @@
           <artifactId>leme-gateway-machinery</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-registry</artifactId>
+          <version>${project.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -25,5 +25,9 @@
       <artifactId>leme-gateway-http</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-client-core</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -39,6 +39,11 @@
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-etcd</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
       <artifactId>leme-gateway-api</artifactId>
       <version>${project.version}</version>
     </dependency>

@@ -25,6 +25,11 @@
       <artifactId>leme-gateway-history</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-etcd</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <profiles>

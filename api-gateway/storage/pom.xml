@@ -13,7 +13,7 @@
   <artifactId>leme-gateway-storage</artifactId>
 
   <name>Leme gateway storage</name>
-  <description>Objects in a store with etcd's API: keys, formats, encryption at rest and the watch cache.</description>
+  <description>Objects in a key-value store: keys, formats and the watch cache.</description>
 
   <properties>
     <leme.module>io.leme.gateway.storage</leme.module>
@@ -24,26 +24,6 @@
       <groupId>io.leme</groupId>
       <artifactId>leme-gateway-base</artifactId>
       <version>${project.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.leme</groupId>
-      <artifactId>leme-client-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-x86_64</classifier>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-native-epoll</artifactId>
-      <classifier>linux-aarch_64</classifier>
-      <scope>runtime</scope>
     </dependency>
   </dependencies>
 
