@@ -32,6 +32,7 @@
     <module>raft-store/config</module>
     <module>raft-store/backup</module>
     <module>raft-store/rpc</module>
+    <module>raft-store/follow</module>
     <module>raft-store/server</module>
     <module>api-gateway</module>
     <module>api-gateway/machinery</module>

@@ -266,6 +266,15 @@
     </subpackage>
   </subpackage>
 
+  <!-- A client of another cluster, between the services and the log. -->
+  <subpackage name="follow">
+    <allow pkg="io.grpc"/>
+    <allow pkg="com.google.protobuf"/>
+    <allow pkg="io.leme.wire"/>
+    <disallow pkg="io.leme.store.storage.rocksdb"/>
+    <allow pkg="io.leme.store"/>
+  </subpackage>
+
   <!-- Wires a member: it may see every other package. -->
   <subpackage name="server">
     <allow pkg="io.leme.store"/>
@@ -279,7 +288,7 @@
     <allow pkg="io.leme.store"/>
   </subpackage>
 
-  <!-- The only place that names gRPC, Netty and generated classes. -->
+  <!-- With `follow`, the only place that names gRPC and generated classes. -->
   <subpackage name="rpc">
     <!-- Reads the common name of a certificate. -->
     <allow pkg="javax.naming"/>

@@ -17,6 +17,7 @@ import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.consensus.groupcommit.GroupCommitEnvironment;
 import io.leme.store.consensus.groupcommit.GroupCommitLimits;
 import io.leme.store.consensus.groupcommit.LeaderHistory;
+import io.leme.store.follow.Follower;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.convert.ProtobufEventEncoder;
@@ -24,6 +25,7 @@ import io.leme.store.server.ApplyEventDispatcher;
 import io.leme.store.server.ClusterBootstrap;
 import io.leme.store.server.MemberArchive;
 import io.leme.store.server.MemberDisks;
+import io.leme.store.server.MemberFollowing;
 import io.leme.store.server.MemberLeases;
 import io.leme.store.server.MemberPorts;
 import io.leme.store.server.MembershipTasks;
@@ -69,6 +71,8 @@ public final class StoreServer implements AutoCloseable {
     private final Closer resources = new Closer();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
+    private final CompletableFuture<Void> published = new CompletableFuture<>();
+    private CompletableFuture<Void> copied = CompletableFuture.completedFuture(null);
     private final StoreExecutors threads = new StoreExecutors();
     private final PeriodicTasks tasks = new PeriodicTasks(threads.timers);
     private final Metrics metrics = new Metrics();
@@ -131,6 +135,11 @@ public final class StoreServer implements AutoCloseable {
         return ready.copy();
     }
 
+    /// Completes when a follower has its first complete copy of the source; otherwise at once.
+    public CompletableFuture<Void> copied() {
+        return copied.copy();
+    }
+
     /// Serves clients in this JVM without a network, with the same checks as the client port.
     ///
     /// @param commonName identifies these clients, as a certificate with this name does on the port
@@ -178,7 +187,7 @@ public final class StoreServer implements AutoCloseable {
         Optional<MemberArchive> archive = openArchive();
         StateStage stored = openState(halt);
         LogStage log = openLog(stored, halt);
-        ServiceStage served = startServices(stored, log);
+        ServiceStage served = startServices(stored, log, halt);
         exportMetrics(stored, log, served.services);
         archive.ifPresent(it -> startArchive(it, stored, log));
         ports.open(served.services, log.node, stored.state);
@@ -199,6 +208,7 @@ public final class StoreServer implements AutoCloseable {
         WatchHub hub = resources.add("watches", watches(state, halt));
         MemberLeases leases = new MemberLeases(state, settings.cluster().electionTimeout());
         events.join(hub, leases.clock(), leases::load);
+        events.onFollowed(leases::followed);
         hub.start();
         return new StateStage(directory.path(), disks, state, hub, leases);
     }
@@ -226,10 +236,23 @@ public final class StoreServer implements AutoCloseable {
         return new LogStage(node, clock, proposals);
     }
 
-    private ServiceStage startServices(StateStage stored, LogStage log) throws IOException {
+    private ServiceStage startServices(StateStage stored, LogStage log, FatalErrorHandler halt)
+            throws IOException {
         Applier state = stored.state;
         RatisNode node = log.node;
-        var factory = new ServiceFactory(settings, node, state, log.proposals, threads, random);
+        var following =
+                resources.add(
+                        "follower",
+                        new MemberFollowing(settings, node, state, log.proposals, random));
+        var factory =
+                new ServiceFactory(
+                        settings,
+                        node,
+                        state,
+                        log.proposals,
+                        threads,
+                        random,
+                        following.follower());
         var services = factory.create(tokens, stored.leases.clock(), stored.hub, tasks);
         events.join(services.maintenanceServices().maintenance().compactions());
         var quota = services.maintenanceServices().quota();
@@ -237,6 +260,9 @@ public final class StoreServer implements AutoCloseable {
         var membership = new MembershipTasks(settings, node, services.members(), state, threads);
         var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
         factory.checkInitialState(services.members());
+        following.start(services, events, metrics);
+        copied = following.follower().map(Follower::complete).orElse(copied);
+        var _ = published.thenRun(() -> following.requireFlag(events, halt));
         membership.compareClocks(tasks, log.clock);
         var upgrade = membership.upgradeFormat(tasks, events.counts(), log.proposals, log.clock);
         return new ServiceStage(services, membership, upgrade);
@@ -319,7 +345,7 @@ public final class StoreServer implements AutoCloseable {
                         member.name(),
                         member.urls().peer().stream().map(URI::toString).sorted().toList(),
                         ports.advertisedClientUrls().stream().sorted().toList());
-        CompletableFuture<Void> published = membership.publish(proposer, self);
+        var _ = membership.publish(proposer, self).thenAccept(published::complete);
         var _ =
                 published
                         .thenCompose(_ -> upgrade.beforeClients())

@@ -139,8 +139,8 @@ final class LayersTest {
     }
 
     @Test
-    void onlyRpcAndTheRootSeeTheWire() {
-        onlyIn(List.of(ROOT, ROOT + ".rpc.."), "io.grpc..");
+    void onlyRpcFollowAndTheRootSeeTheWire() {
+        onlyIn(List.of(ROOT, ROOT + ".rpc..", ROOT + ".follow"), "io.grpc..");
     }
 
     @Test
@@ -154,7 +154,7 @@ final class LayersTest {
     @Test
     void messagesStayWhereTheyComeIn() {
         onlyIn(
-                List.of(ROOT, ROOT + ".rpc..", ROOT + ".offline.etcd.."),
+                List.of(ROOT, ROOT + ".rpc..", ROOT + ".follow", ROOT + ".offline.etcd.."),
                 "com.google.protobuf..",
                 "io.leme.wire..");
     }

@@ -15,4 +15,5 @@ public sealed interface Command
                 AuthChange,
                 Login,
                 MemberChange,
-                MetaChange {}
+                MetaChange,
+                FollowChange {}

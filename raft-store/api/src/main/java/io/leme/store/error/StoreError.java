@@ -108,7 +108,19 @@ public enum StoreError {
     TIMEOUT_CONNECTION_LOST(
             UNAVAILABLE, UNKNOWN_OUTCOME, "request timed out, possibly due to connection lost"),
     UNHEALTHY(UNAVAILABLE, NOT_NOW, "unhealthy cluster"),
-    CORRUPT(DATA_LOSS, BROKEN, "corrupt cluster");
+    CORRUPT(DATA_LOSS, BROKEN, "corrupt cluster"),
+
+    /// This and the next three are not in etcd, which can't follow another cluster.
+    FOLLOWER(
+            FAILED_PRECONDITION,
+            BAD_REQUEST,
+            "this cluster is a read-only follower, make the change at its source"),
+    FOLLOWER_INCOMPLETE(UNAVAILABLE, NOT_NOW, "this follower is still copying its source"),
+    SOURCE_UNAVAILABLE(
+            UNAVAILABLE,
+            NOT_NOW,
+            "this follower cannot reach its source or is behind it, only serializable reads work"),
+    FOLLOW_CONFLICT(FAILED_PRECONDITION, NOT_NOW, "the state of this follower has changed");
 
     private static final String PREFIX = "etcdserver: ";
 

@@ -121,10 +121,14 @@ public final class ClientCommands {
                     "console",
                     "Print a one-time sign-in link for the web console",
                     """
-                    The link signs in as the user of the kubeconfig.
+                    The link signs in as the user of the kubeconfig. With --endpoints, this command
+                    serves the console of a store on localhost until it is interrupted.
                     $ leme console --context staging
+                    $ leme console --endpoints 127.0.0.1:2379
+                    --port N = 0  With --endpoints, the local port; 0 is any free one.
                     """
-                            + KUBECONFIG);
+                            + KUBECONFIG
+                            + StoreCommands.ENDPOINTS);
 
     public static final List<CommandSpec> ALL = List.of(LOG, GET, DIFF, UNDO, TOP, CONSOLE);
 

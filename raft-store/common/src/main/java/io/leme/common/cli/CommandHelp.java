@@ -48,7 +48,7 @@ final class CommandHelp {
                     command.visibleSubcommands().stream()
                             .filter(task.commands()::contains)
                             .toList();
-            if (!all && !listed.isEmpty() && task.commands().equals(CheckoutCommands.ALL)) {
+            if (!all && !listed.isEmpty() && task.isMinor()) {
                 line(
                         task.title()
                                 + ": "

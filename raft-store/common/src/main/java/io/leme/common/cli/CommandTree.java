@@ -56,6 +56,7 @@ public final class CommandTree {
                             List.of(
                                     StoreCommands.SNAPSHOT,
                                     StoreCommands.IMPORT,
+                                    StoreCommands.PROMOTE,
                                     BenchCommands.BENCH)),
                     new Task("Other commands", List.of(COMPLETION, VERSION, HELP)),
                     new Task("In this checkout", CheckoutCommands.ALL));
@@ -70,7 +71,12 @@ public final class CommandTree {
             root(each ->
                     ClientCommands.ALL.contains(each) || List.of(VERSION, HELP).contains(each));
 
-    record Task(String title, List<CommandSpec> commands) {}
+    record Task(String title, List<CommandSpec> commands) {
+        /// Whether the short help lists only the names of its commands.
+        boolean isMinor() {
+            return commands.contains(HELP) || commands.equals(CheckoutCommands.ALL);
+        }
+    }
 
     private CommandTree() {}
 

@@ -13,6 +13,24 @@ public final class StoreCommands {
             --archive-key-file FILE  Keys that encrypt the archive.
             """;
 
+    static final String SOURCE =
+            """
+            # Following another cluster
+            * --follow URLS  Client URLs of an etcd or a Leme, of which to keep an exact copy.
+            --follow-cacert FILE  CA certificate that verifies the source.
+            --follow-cert FILE  Client certificate for the source.
+            --follow-key FILE  Private key of --follow-cert.
+            --follow-user NAME[:PASSWORD]  User of the source, with the role root.
+            --follow-password TEXT  Password of --follow-user.
+            --follow-check-interval DURATION = 15m  Time between comparisons of all keys.
+            """;
+
+    private static final String FORWARDING =
+            """
+            --follow-forward-writes  Pass writes on to the source instead of refusing them.
+            ! --follow-view  Copy no users, and serve reads without asking the source.
+            """;
+
     static final String TESTING =
             """
             # Testing
@@ -159,7 +177,7 @@ public final class StoreCommands {
             new CommandSpec(
                     "store",
                     "Start a member of an etcd-compatible store",
-                    MEMBER + ARCHIVE + TESTING);
+                    MEMBER + ARCHIVE + SOURCE + FORWARDING + TESTING);
 
     private static final String OUTPUT =
             """
@@ -284,6 +302,23 @@ public final class StoreCommands {
                     "Create a cluster from etcd's data",
                     "$ leme import etcd-snapshot etcd.db",
                     ETCD_SNAPSHOT);
+
+    public static final CommandSpec PROMOTE =
+            new CommandSpec(
+                    "promote",
+                    "Make a follower take over from its source",
+                    """
+                    Holds writes, fences the source, and continues at the same revision. Shows
+                    the plan and asks for confirmation. It is safe to interrupt and to repeat.
+                    $ leme promote --endpoints 10.0.1.1:2379,10.0.1.2:2379 --dry-run
+                    $ leme promote --endpoints 10.0.1.1:2379,10.0.1.2:2379
+                    * --dry-run  Run the checks and show the plan, but change nothing.
+                    * -y --yes  Do not ask for confirmation.
+                    * --abort  Cancel an unfinished promotion, and remove its fence.
+                    * --force  Take over from a lost source. Its latest writes may be missing.
+                    --bump-revision N = 1000000000  With --force, add N to the revision.
+                    """
+                            + ENDPOINTS);
 
     private StoreCommands() {}
 }

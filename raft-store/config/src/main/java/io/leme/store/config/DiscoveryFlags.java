@@ -1,6 +1,5 @@
 package io.leme.store.config;
 
-import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.DiscoverySettings.Tls;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import java.net.URI;
@@ -63,18 +62,11 @@ record DiscoveryFlags(FlagValues values) {
             values.problem("--discovery-endpoints", "is not a list of host:port");
         }
         return new DiscoverySettings.V3(
-                endpoints, values.text("--discovery-token"), tls, login(), timeout());
-    }
-
-    /// The password may follow the name after a colon, as for etcdctl.
-    private Optional<Login> login() {
-        return values.given("--discovery-user")
-                .map(user -> {
-                    String[] parts = user.split(":", 2);
-                    return isGiven("--discovery-password") || parts.length == 1
-                            ? new Login(user, values.exact("--discovery-password"))
-                            : new Login(parts[0], parts[1]);
-                });
+                endpoints,
+                values.text("--discovery-token"),
+                tls,
+                values.login("--discovery-user", "--discovery-password"),
+                timeout());
     }
 
     private Duration timeout() {

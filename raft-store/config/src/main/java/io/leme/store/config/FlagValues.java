@@ -169,6 +169,17 @@ final class FlagValues {
                 .filter(value -> !value.isBlank());
     }
 
+    /// The password may follow the name after a colon, as for etcdctl.
+    Optional<DiscoverySettings.Login> login(String userFlag, String passwordFlag) {
+        return given(userFlag)
+                .map(user -> {
+                    String[] parts = user.split(":", 2);
+                    return given(passwordFlag).isPresent() || parts.length == 1
+                            ? new DiscoverySettings.Login(user, exact(passwordFlag))
+                            : new DiscoverySettings.Login(parts[0], parts[1]);
+                });
+    }
+
     Optional<Path> path(String flag) {
         return given(flag).map(Path::of);
     }

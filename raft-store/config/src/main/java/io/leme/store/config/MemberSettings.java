@@ -30,6 +30,7 @@ public record MemberSettings(
         Authentication authentication,
         Maintenance maintenance,
         Optional<ArchiveSettings> archive,
+        Optional<FollowSettings> follow,
         Reconfiguration reconfiguration) {
     MemberSettings withId(long other) {
         return with(other, urls);
@@ -65,6 +66,7 @@ public record MemberSettings(
                 authentication,
                 maintenance,
                 archive,
+                follow,
                 reconfiguration);
     }
 

@@ -72,6 +72,7 @@ final class SettingsReader {
 
     private MemberSettings member(long id, Urls urls) {
         MaintenanceFlags maintenance = new MaintenanceFlags(values);
+        Security security = security(urls);
         return new MemberSettings(
                 id,
                 name,
@@ -80,7 +81,7 @@ final class SettingsReader {
                 values.isOn("--force-new-cluster"),
                 urls,
                 new UrlFlags(values).listeners(),
-                security(urls),
+                security,
                 progressInterval(),
                 new TelemetryFlags(values).telemetry(),
                 retention(),
@@ -89,6 +90,7 @@ final class SettingsReader {
                 maintenance.authentication(),
                 maintenance.maintenance(),
                 ArchiveSettings.of(values),
+                FollowSettings.of(values, urls, security),
                 new Reconfiguration(
                         values.isOn("--strict-reconfig-check"),
                         Math.clamp(values.number("--max-learners"), 0, Integer.MAX_VALUE)));

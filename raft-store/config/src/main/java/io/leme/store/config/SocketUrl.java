@@ -2,6 +2,7 @@ package io.leme.store.config;
 
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -16,6 +17,26 @@ import java.util.Optional;
 /// [URI#getHost] is no substitute, because it is null for names with an underscore, which Docker
 /// gives to containers.
 public record SocketUrl(URI url) {
+    /// Parses an endpoint as etcdctl takes it; empty if it is malformed.
+    ///
+    /// @param secure whether one without a scheme uses TLS
+    public static Optional<URI> endpoint(String text, boolean secure) {
+        try {
+            String scheme = secure ? "https://" : "http://";
+            var socket =
+                    new SocketUrl(
+                            new URI(
+                                    text.matches("(?i)(https?://|unixs?:).*")
+                                            ? text
+                                            : scheme + text));
+            boolean hasAddress =
+                    socket.port() > 0 && socket.port() <= 0xffff && !socket.host().isEmpty();
+            return socket.isUnix() || hasAddress ? Optional.of(socket.url) : Optional.empty();
+        } catch (URISyntaxException _) {
+            return Optional.empty();
+        }
+    }
+
     /// Whether connections use TLS.
     public boolean isSecure() {
         return scheme().equals("https") || scheme().equals("unixs");

@@ -15,6 +15,7 @@ import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.MalformedRequests;
 import io.leme.store.rpc.call.OpenStreams;
+import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
@@ -70,15 +71,25 @@ public final class ClientPort implements AutoCloseable {
     private BoundUrls urls = new BoundUrls(List.of(), List.of(), List.of());
 
     /// The services behind the port.
+    ///
+    /// @param history reads the past, for which a follower does not need its source
     public record Services(
             KeyValueOperations keyValues,
+            KeyValueOperations history,
             LeaseOperations leases,
             Members members,
             MaintenanceServices maintenanceServices,
             MemberHealth health,
             WatchHub watches,
             UsersAndRoles accounts,
-            CallerAuthenticator callers) {}
+            CallerAuthenticator callers,
+            Extension extension) {}
+
+    /// Wraps the gRPC services and adds to them, for all ways on which calls arrive.
+    public interface Extension {
+        List<ServerServiceDefinition> apply(
+                List<ServerServiceDefinition> services, ResponseHeaderFactory headers);
+    }
 
     /// The services that maintain the member.
     public record MaintenanceServices(

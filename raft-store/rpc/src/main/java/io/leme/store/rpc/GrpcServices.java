@@ -135,7 +135,7 @@ final class GrpcServices {
         List<ServerServiceDefinition> all = new ArrayList<>();
         all.addAll(keyValues(headers, responseMemoryFull));
         otherServices(headers).forEach(service -> all.add(service.bindService()));
-        return all;
+        return services.extension().apply(all, headers);
     }
 
     /// The services that read keys, and share the memory for that.
@@ -161,7 +161,7 @@ final class GrpcServices {
                         responseMemoryFull);
         HistoryService history =
                 new HistoryService(
-                        services.keyValues(),
+                        services.history(),
                         services.callers(),
                         headers,
                         current,

@@ -31,9 +31,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
-/// The connection of a command to one member.
-final class MemberConnection implements AutoCloseable {
+/// A connection to one member, of a command or of a follower. Thread-safe.
+public final class MemberConnection implements AutoCloseable {
     static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
@@ -42,10 +43,10 @@ final class MemberConnection implements AutoCloseable {
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ManagedChannel channel;
-    private Metadata headers = new Metadata();
+    private volatile Metadata headers = new Metadata();
 
     /// Connects with the first call.
-    MemberConnection(SnapshotDownload.Member member) throws IOException {
+    public MemberConnection(SnapshotDownload.Member member) throws IOException {
         this.member = member;
         try {
             this.channel = open();
@@ -60,16 +61,24 @@ final class MemberConnection implements AutoCloseable {
     /// @throws IOException with a line for each member, when none does
     static MemberConnection toFirstAvailable(List<SnapshotDownload.Member> members)
             throws IOException {
+        Duration timeout = members.size() == 1 ? CALL_TIMEOUT : LOGIN_TIMEOUT;
+        return toFirstAvailable(
+                members,
+                channel ->
+                        LeaseGrpc.newBlockingStub(channel)
+                                .withDeadlineAfter(timeout)
+                                .leaseTimeToLive(LeaseTimeToLiveRequest.getDefaultInstance()));
+    }
+
+    /// @param probe a call that needs a leader
+    public static MemberConnection toFirstAvailable(
+            List<SnapshotDownload.Member> members, Function<Channel, ?> probe) throws IOException {
         List<String> problems = new ArrayList<>();
         for (SnapshotDownload.Member member : members) {
             var connection = new MemberConnection(member);
             try {
                 connection.logIn();
-                var _ =
-                        LeaseGrpc.newBlockingStub(connection.channel())
-                                .withDeadlineAfter(
-                                        members.size() == 1 ? CALL_TIMEOUT : LOGIN_TIMEOUT)
-                                .leaseTimeToLive(LeaseTimeToLiveRequest.getDefaultInstance());
+                var _ = probe.apply(connection.channel());
                 return connection;
             } catch (StatusRuntimeException refused) {
                 connection.close();
@@ -79,12 +88,12 @@ final class MemberConnection implements AutoCloseable {
         throw new IOException(String.join("\n", problems));
     }
 
-    SnapshotDownload.Member member() {
+    public SnapshotDownload.Member member() {
         return member;
     }
 
     /// Its calls have the headers of the last [#logIn].
-    Channel channel() {
+    public Channel channel() {
         return ClientInterceptors.intercept(
                 channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
@@ -95,12 +104,13 @@ final class MemberConnection implements AutoCloseable {
 
     /// Gets a new token, if there is an account. Returns the headers of further calls, to which the
     /// caller may add.
-    Metadata logIn() {
-        headers = new Metadata();
+    public Metadata logIn() {
+        var next = new Metadata();
         member.account()
                 .flatMap(this::token)
-                .ifPresent(token -> headers.put(CallerCredentials.TOKEN, token));
-        return headers;
+                .ifPresent(token -> next.put(CallerCredentials.TOKEN, token));
+        headers = next;
+        return next;
     }
 
     /// Empty if the store has no authentication: etcd's clients go on without a token then.

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /// Grants, revokes, renews and lists leases.
@@ -41,6 +42,13 @@ public final class LeaseOperations {
     private final Settings settings;
     private final AtomicInteger pendingGrants = new AtomicInteger();
     private final LongAdder refusedGrants = new LongAdder();
+
+    private volatile Renewer renewer;
+
+    /// Renews a lease whose caller may do so, and returns its TTL in seconds.
+    public interface Renewer {
+        CompletableFuture<Long> renew(long id);
+    }
 
     /// @param shortestTtlSeconds replaces shorter TTLs
     /// @param maxLeases no lease is granted while there are as many
@@ -84,9 +92,15 @@ public final class LeaseOperations {
         this.settings = settings;
         leader = new LeaderClient(leadership, peers, settings.deadline);
         renewals = new LeaseRenewalBatcher(leader, readIndex, clock, ticker);
+        renewer = renewals::renew;
         peers.serve(
                 TIME_TO_LIVE,
                 payload -> timeToLiveHere(id(payload)).thenApply(LeaseOperations::bytes));
+    }
+
+    /// Lets a follower pass renewals on to its source. Has to be called before the first one.
+    public void wrapRenewals(UnaryOperator<Renewer> wrapper) {
+        renewer = wrapper.apply(renewals::renew);
     }
 
     /// The number of renewals by this member as the leader.
@@ -132,11 +146,11 @@ public final class LeaseOperations {
     public CompletableFuture<Long> keepAlive(long id, Caller caller) {
         caller.requireUser();
         if (caller.isRoot()) {
-            return renewals.renew(id);
+            return renewer.renew(id);
         }
         return settings.renewalChecks
                 .submit(() -> renewable(id, caller))
-                .thenCompose(lease -> renewals.renew(lease));
+                .thenCompose(renewer::renew);
     }
 
     private long renewable(long id, Caller caller) {

@@ -11,6 +11,7 @@ import io.leme.store.server.metrics.AppliedCounters;
 import io.leme.store.service.maintenance.CompactionHashes;
 import io.leme.store.watch.WatchHub;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /// Passes applied changes on to the components that depend on them.
@@ -27,6 +28,7 @@ public final class ApplyEventDispatcher implements ApplyObserver {
     private volatile @Nullable CompactionHashes hashes;
     private volatile Runnable replaced = () -> {};
     private volatile Runnable membersChanged = () -> {};
+    private final List<Runnable> followed = new CopyOnWriteArrayList<>();
     private final SimpleTokenProvider tokens;
 
     public ApplyEventDispatcher(SimpleTokenProvider tokens) {
@@ -51,6 +53,11 @@ public final class ApplyEventDispatcher implements ApplyObserver {
 
     public void join(CompactionHashes hashes) {
         this.hashes = hashes;
+    }
+
+    /// @param listener called as [#followed] is, after those that were added before it
+    public void onFollowed(Runnable listener) {
+        followed.add(listener);
     }
 
     public AppliedCounters counts() {
@@ -148,5 +155,27 @@ public final class ApplyEventDispatcher implements ApplyObserver {
             target.replaced();
         }
         membersChanged();
+    }
+
+    @Override
+    public void skippedEvents() {
+        WatchHub target = hub;
+        if (target != null) {
+            target.replaced();
+        }
+    }
+
+    @Override
+    public void historyBroken() {
+        WatchHub target = hub;
+        if (target != null) {
+            replaced.run();
+            target.historyBroken();
+        }
+    }
+
+    @Override
+    public void followed() {
+        followed.forEach(Runnable::run);
     }
 }

@@ -29,6 +29,9 @@ public final class MemberLeases implements Leadership.Listener {
     /// Whether the next batch of expiries is scheduled. Used by the timer thread alone.
     private boolean expiring;
 
+    /// While the cluster is a follower, only its source expires leases.
+    private volatile boolean suspended;
+
     /// Loads the leases of `state`, whose log must not be open yet.
     public MemberLeases(Applier state, Duration electionTimeout) {
         this.state = state;
@@ -36,9 +39,19 @@ public final class MemberLeases implements Leadership.Listener {
                 new LeaseClock(
                         Ticker.SYSTEM,
                         electionTimeout,
-                        grace::isActive,
+                        () -> suspended || grace.isActive(),
                         (id, term) -> proposer.propose(new ExpireLease(id, term)));
         load();
+        followed();
+    }
+
+    /// Gives each lease its full time to live at a promotion, because it was renewed at the source.
+    public void followed() {
+        boolean follower = state.follow().state().isFollower();
+        if (suspended && !follower) {
+            load();
+        }
+        suspended = follower;
     }
 
     public LeaseClock clock() {
@@ -69,7 +82,7 @@ public final class MemberLeases implements Leadership.Listener {
     private void expire(PeriodicTasks tasks) {
         expiring = false;
         clock.expireDue();
-        if (clock.hasDueLeases()) {
+        if (!suspended && clock.hasDueLeases()) {
             expiring = true;
             tasks.submitAfter(NEXT_BATCH, () -> expire(tasks));
         }

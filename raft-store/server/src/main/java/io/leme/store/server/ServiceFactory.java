@@ -12,7 +12,10 @@ import io.leme.store.config.MemberSettings;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.Proposer;
+import io.leme.store.consensus.ReadIndex;
+import io.leme.store.follow.Follower;
 import io.leme.store.lease.LeaseClock;
+import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.offline.bolt.BoltWriter;
 import io.leme.store.offline.etcd.EtcdExport;
 import io.leme.store.ratis.RatisNode;
@@ -56,6 +59,7 @@ public final class ServiceFactory {
     private final StoreExecutors threads;
     private final BoundedExecutor reads;
     private final RandomGenerator random;
+    private final Optional<Follower> follower;
     private Optional<InitialCorruptionCheck> initialCheck = Optional.empty();
 
     /// @param proposer proposes for the member itself, not for a client
@@ -65,7 +69,9 @@ public final class ServiceFactory {
             Applier state,
             AuthoredProposer proposer,
             StoreExecutors threads,
-            RandomGenerator random) {
+            RandomGenerator random,
+            Optional<Follower> follower) {
+        this.follower = follower;
         this.settings = settings;
         this.node = node;
         this.state = state;
@@ -89,26 +95,35 @@ public final class ServiceFactory {
         CallerProposer asCaller = new CallerProposer(proposer, callers);
         LeaseOperations leases = leases(asCaller, clock);
         Members members = members(asCaller);
+        follower.ifPresent(it -> leases.wrapRenewals(it::renewer));
+        KeyValueOperations local = keyValues(asCaller, node.readIndex());
         return new ClientPort.Services(
-                new KeyValueOperations(
-                        asCaller,
-                        node.readIndex(),
-                        state,
-                        state::compactionCompleted,
-                        threads.reads,
-                        Ticker.SYSTEM),
+                follower.map(it -> keyValues(asCaller, it.sourceReadIndex())).orElse(local),
+                local,
                 leases,
                 members,
                 maintenance(asCaller, members, tasks),
                 new MemberHealth(
                         node.leadership(),
-                        node.readIndex(),
+                        follower.map(Follower::healthReadIndex).orElse(node.readIndex()),
                         state,
                         timeout,
                         new MemberHealth.MemberState(state::alarms, members::isLearner)),
                 hub,
                 new UsersAndRoles(state::auth, asCaller::bound, node.readIndex(), secrets(signed)),
-                callers);
+                callers,
+                Follower.extension(follower, state, node.readIndex(), callers));
+    }
+
+    private KeyValueOperations keyValues(Proposer asCaller, ReadIndex readIndex) {
+        ReadViewSource views = follower.<ReadViewSource>map(it -> it::openView).orElse(state);
+        return new KeyValueOperations(
+                asCaller,
+                readIndex,
+                views,
+                state::compactionCompleted,
+                threads.reads,
+                Ticker.SYSTEM);
     }
 
     /// Runs the initial check for corruption, if it is enabled. Has to be called after [#create],
@@ -169,7 +184,10 @@ public final class ServiceFactory {
         tasks.schedule(SIZE_CHECK, quota::measure);
         AutoCompactor compactor =
                 new AutoCompactor(
-                        configured.compaction(), state::revision, node.leadership(), proposer);
+                        configured.compaction(),
+                        state::revision,
+                        node.leadership(),
+                        follower.<Proposer>map(it -> it::proposeCompaction).orElse(proposer));
         tasks.schedule(compactor.interval(), compactor::run);
         Alarms alarms = new Alarms(state::alarms, asCaller, node.readIndex());
         MaintenanceOperations maintenance =

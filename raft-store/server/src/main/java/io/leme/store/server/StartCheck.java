@@ -5,6 +5,7 @@ import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.PortTlsSettings;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.follow.SourceCheck;
 import io.leme.store.rpc.PortProbe;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,6 +37,7 @@ public final class StartCheck {
                         .noneMatch(StartCheck::isPipe)) {
             var _ = JwtTokenProviderFactory.signed(keys);
         }
+        member.follow().ifPresent(follow -> SourceCheck.beforeStart(settings, follow));
         try (var probe = new PortProbe(member)) {
             checkPeerUrls(settings, probe);
             probe.checkClientUrls();

@@ -7,6 +7,7 @@ import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
@@ -41,11 +42,12 @@ final class AlarmCheck {
         return raised.stream().anyMatch(alarm -> alarm.kind() == kind);
     }
 
-    private static boolean changesKeys(Command command) {
+    static boolean changesKeys(Command command) {
         return switch (command) {
             case Put _, DeleteRange _, Transaction _, Compact _ -> true;
             case GrantLease _, RevokeLease _, ExpireLease _ -> true;
             case CallerCommand callerCommand -> changesKeys(callerCommand.command());
+            case FollowChange _ -> false;
             case PublishMember _, MemberChange _, MetaChange _ -> false;
             case SwitchAlarm _, AuthChange _, Login _ -> false;
         };
@@ -56,6 +58,7 @@ final class AlarmCheck {
             case Put _, GrantLease _ -> true;
             case Transaction txn -> puts(txn);
             case CallerCommand callerCommand -> needsSpace(callerCommand.command());
+            case FollowChange change -> change instanceof FollowChange.Copy;
             case DeleteRange _, Compact _, RevokeLease _, ExpireLease _ -> false;
             case PublishMember _, MemberChange _, MetaChange _ -> false;
             case SwitchAlarm _, AuthChange _, Login _ -> false;

@@ -5,6 +5,7 @@ import io.leme.store.base.MalformedBytesException;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Envelope;
+import io.leme.store.command.FollowState;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
@@ -68,6 +69,13 @@ public final class Applier
     private KeyCounter counter;
     private volatile ClusterRows cluster;
     private final CompactionStats compactionStats = new CompactionStats();
+
+    /// As of the published snapshot, except that an incomplete state shows here first.
+    private volatile FollowRow published = FollowRow.NONE;
+
+    /// Whether the tables are ahead of the published snapshot. Guarded by `writeLock`.
+    private boolean withheld;
+
     private volatile boolean replacing;
     private volatile long replacedBytes;
     private volatile long firstTerm = -1;
@@ -97,20 +105,40 @@ public final class Applier
 
     private void startOn(Backend engine) {
         backend = new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
+        load();
+    }
+
+    private void load() {
+        KeySpaceReset.runIfDue(backend);
+        latest.clear();
         sweeper = new CompactionSweeper(backend, compactionStats);
         // Set first, so that a reader of the new position also sees its origin.
         cluster = ClusterRows.of(backend);
         position = StatePosition.read(backend);
         counter = KeyCounter.of(backend);
         admission.load(backend);
+        synchronized (writeLock) {
+            withheld = false;
+            publish();
+        }
+    }
+
+    private void publish() {
+        FollowRow row = admission.follow();
+        if (!row.isComplete()) {
+            published = row;
+        }
         publisher.publish(backend.snapshot(), position, counter);
+        published = row;
     }
 
     /// Publishes the current state from a new snapshot, which releases the memtables that were
     /// drained since.
     private void refresh() {
         synchronized (writeLock) {
-            publisher.refresh(backend.snapshot());
+            if (!withheld) {
+                publisher.refresh(backend.snapshot());
+            }
         }
     }
 
@@ -120,6 +148,7 @@ public final class Applier
             return;
         }
         observer.applying();
+        FollowState before = admission.follow().state();
         sweeper.requireHealthy();
         int entryBytes = bytes.remaining();
         List<Envelope> envelopes = decode(entry, bytes);
@@ -143,14 +172,29 @@ public final class Applier
             cluster = ClusterRows.of(backend);
         }
 
+        if (admission.follow().clearing()) {
+            withdraw();
+            load();
+        }
         if (!executor.changes().isEmpty()) {
             observer.changed(executor.changes());
         }
         executor.notifyObserver(observer);
+        notifyOfFollowing(before);
         for (int i = 0; i < results.size(); i++) {
             observer.applied(envelopes.get(i), results.get(i));
         }
         backpressure.applied(entryBytes, backend);
+    }
+
+    private void notifyOfFollowing(FollowState before) {
+        FollowState after = admission.follow().state();
+        if (after.generation() != before.generation()) {
+            observer.historyBroken();
+        }
+        if (after.isFollower() || !after.equals(before)) {
+            observer.followed();
+        }
     }
 
     /// The present position with the time of the next entry.
@@ -190,7 +234,11 @@ public final class Applier
         synchronized (writeLock) {
             backend.write(batch);
             position = after;
-            publisher.publish(backend.snapshot(), after, counter);
+            // Readers keep the last revision while a large one arrives in parts.
+            withheld = admission.follow().nextSub() > 0;
+            if (!withheld) {
+                publish();
+            }
         }
         if (compacted) {
             sweeper.wake();
@@ -256,16 +304,20 @@ public final class Applier
             directory.drop();
             return;
         }
+        FollowState before = admission.follow().state();
+        withdraw();
+        backend.close();
+        directory.swap();
+        startOn(backends.open(directory.current()));
+        notifyOfFollowing(before);
+        observer.replaced();
+    }
+
+    private void withdraw() {
         sweeper.close();
         synchronized (writeLock) {
             publisher.withdraw();
         }
-        backend.close();
-        directory.swap();
-        latest.clear();
-
-        startOn(backends.open(directory.current()));
-        observer.replaced();
     }
 
     /// Also checks that the replacement can be opened, before the current state is given up.
@@ -306,6 +358,16 @@ public final class Applier
     /// The raised alarms, by kind and member.
     public List<Alarm> alarms() {
         return admission.alarms();
+    }
+
+    /// May include the entry that is being applied.
+    public FollowRow follow() {
+        return admission.follow();
+    }
+
+    /// False while views show a part of a snapshot or of a revision that a follower copies.
+    public boolean isComplete() {
+        return published.isComplete();
     }
 
     /// Users, roles and permissions.

@@ -49,4 +49,13 @@ public interface ApplyObserver {
 
     /// The whole state was replaced by a snapshot. Everything that was cached from it is invalid.
     default void replaced() {}
+
+    /// The revision has advanced without a call of [#changed]. The history has the events.
+    default void skippedEvents() {}
+
+    /// The revisions from now on do not continue the earlier ones.
+    default void historyBroken() {}
+
+    /// Called after each entry of a follower, including the one that promotes it.
+    default void followed() {}
 }

@@ -9,6 +9,7 @@ import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
@@ -118,7 +119,13 @@ final class EntryExecutor {
             case RaiseFormat raise -> raise(raise);
             case BeginTimeline begin -> begin(begin);
             case SetTimeBack back -> setBack(back);
+            case FollowChange change -> follow(change);
         };
+    }
+
+    private Result follow(FollowChange change) {
+        changesCluster |= change instanceof FollowChange.Transition;
+        return new FollowExecutor(admission, rows, keys, leases, notifications).run(change);
     }
 
     private Result change(AuthChange change) {

@@ -1,10 +1,13 @@
 package io.leme.store.apply;
 
+import io.leme.store.command.Fence;
+import io.leme.store.command.SwitchAlarm;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.Table;
 
 /// Turns a state from a snapshot or from another store into the initial state of a new cluster.
 ///
@@ -30,7 +33,7 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
     }
 
     /// Changes the state and makes it durable. Users, leases, keys and alarms are kept; members are
-    /// removed.
+    /// removed, and so are a source and a fence.
     public void run(Backend backend) {
         StatePosition before = StatePosition.read(backend);
         long revision = Math.addExact(before.revision(), revisionBump);
@@ -42,6 +45,10 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
             new LeaseTable(rows).forgetImportedTimes();
         }
         TimelineRow.clear(rows);
+        rows.delete(Table.META, FollowRow.KEY);
+        AlarmTable.all(rows).stream()
+                .filter(Fence::isFence)
+                .forEach(fence -> AlarmTable.put(rows, new SwitchAlarm(fence, false)));
         rows.seal();
         before.at(FIRST_INDEX, FIRST_TERM)
                 .withRevisions(revision, markCompacted ? revision : before.compactRevision())

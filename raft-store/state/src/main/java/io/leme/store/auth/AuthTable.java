@@ -58,6 +58,43 @@ public final class AuthTable {
                 .forEach(role -> rows.put(Table.META, Bytes.utf8(ROLE + role.name()), row(role)));
     }
 
+    /// The rows in one piece: that of `auth`, then the users and the roles, each after its name.
+    public static Bytes encode(AuthState state) {
+        var all = new ArrayOutput(1024);
+        all.flag(state.enabled());
+        all.varint(state.revision());
+        all.varint(state.users().size());
+        for (AuthUser user : state.users().values()) {
+            all.text(user.name());
+            all.raw(row(user));
+        }
+        all.varint(state.roles().size());
+        for (AuthRole role : state.roles().values()) {
+            all.text(role.name());
+            all.raw(row(role));
+        }
+        return all.toBytes();
+    }
+
+    public static AuthState decode(Bytes encoded) {
+        var input = new ByteInput(encoded);
+        return new AuthState(
+                input.flag(),
+                input.varint(),
+                named(input, AuthTable::user),
+                named(input, AuthTable::role));
+    }
+
+    private static <T> NavigableMap<String, T> named(
+            ByteInput input, BiFunction<String, ByteInput, T> decoder) {
+        NavigableMap<String, T> all = new TreeMap<>();
+        for (int left = input.count(); left > 0; left--) {
+            String name = input.text();
+            all.put(name, decoder.apply(name, input));
+        }
+        return all;
+    }
+
     private static Bytes row(AuthUser user) {
         var row = new ArrayOutput(128);
         row.text(user.hash());

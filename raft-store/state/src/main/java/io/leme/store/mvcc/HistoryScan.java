@@ -4,6 +4,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.RevisionEvents;
@@ -36,6 +37,9 @@ final class HistoryScan {
     private long revision;
     private int scannedRows;
     private long collectedBytes;
+
+    /// Of the current revision. Only one that a follower has copied can exceed the [MemoryLimit].
+    private long previousBytes;
 
     HistoryScan(Reader rows, Predicate<Bytes> filter, boolean withPrevious, long compactRevision) {
         this.rows = rows;
@@ -75,6 +79,7 @@ final class HistoryScan {
     }
 
     private void closeRevision() {
+        previousBytes = 0;
         if (!events.isEmpty()) {
             found.add(new RevisionEvents(revision, events));
             events = new ArrayList<>();
@@ -97,7 +102,7 @@ final class HistoryScan {
     /// for a put that creates the key.
     private Optional<VersionedKeyValue> previous(Event.Kind kind, VersionedKeyValue kv) {
         boolean creates = kind == Event.Kind.PUT && kv.createRevision() == revision;
-        if (creates || revision - 1 < compactRevision) {
+        if (creates || revision - 1 < compactRevision || previousBytes > MemoryLimit.MAX_BYTES) {
             return Optional.empty();
         }
         StoredVersion before = keys.superseded(kv.key(), revision);
@@ -105,6 +110,7 @@ final class HistoryScan {
             return Optional.empty();
         }
         collectedBytes += before.value().length();
+        previousBytes += before.value().length();
         return Optional.of(before.toKeyValue(kv.key()));
     }
 }

@@ -22,8 +22,11 @@ public final class StateFormat {
     /// The time of the state can be set back. A state gets this format only when it needs that.
     public static final int TIME_LIMITS = 4;
 
+    /// The cluster follows another one, or has done so. No other state gets this format.
+    public static final int FOLLOWING = 5;
+
     /// The highest format that this release knows.
-    public static final int LATEST = TIME_LIMITS;
+    public static final int LATEST = FOLLOWING;
 
     private static final Bytes KEY = Bytes.utf8("format");
 

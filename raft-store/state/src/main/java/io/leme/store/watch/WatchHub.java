@@ -14,8 +14,10 @@ import io.leme.store.watch.WatchMessage.Created;
 import io.leme.store.watch.WatchMessage.Progress;
 import io.leme.store.watch.WatchMessage.Refused;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -43,6 +45,7 @@ public final class WatchHub implements AutoCloseable {
     private final HistoryDelivery history;
     private final SyncedWatcherIndex synced = new SyncedWatcherIndex();
     private final List<WatchSendQueue> unflushed = new ArrayList<>();
+    private final Set<HubWatchStream> watching = new HashSet<>();
     private final WatchCounters counters = new WatchCounters();
     private final WatcherMemory memory = new WatcherMemory(StoreBudget.ofHeap().watcherBytes());
     private final QueuedEvents queued = new QueuedEvents(StoreBudget.ofHeap().watchQueueBytes());
@@ -119,6 +122,23 @@ public final class WatchHub implements AutoCloseable {
         eventLoop.run(this::resync);
     }
 
+    /// Ends all watchers as compacted, because the store no longer has the history that they know.
+    /// Called by the thread that calls [#changed].
+    public void historyBroken() {
+        long revision;
+        try (ReadView view = views.open()) {
+            revision = view.revision();
+        }
+        changed = revision;
+        eventLoop.run(() -> {
+            var listener = new HistoryListener();
+            for (HubWatchStream stream : watching) {
+                stream.watchers.forEach(watcher -> listener.compacted(watcher, revision));
+            }
+            delivered = revision;
+        });
+    }
+
     /// Whether a watcher has asked for previous values.
     public boolean needsPreviousValues() {
         return counters.withPrevious.get() > 0;
@@ -180,6 +200,7 @@ public final class WatchHub implements AutoCloseable {
         long next = request.startRevision() == 0 ? delivered + 1 : request.startRevision();
         HubWatcher watcher = new HubWatcher(id, stream, request, next);
         stream.watchers.add(watcher);
+        watching.add(stream);
         counters.countSelection(watcher.selection, 1);
         stream.sendQueue.add(new Created(id, delivered));
         if (next > delivered) {
@@ -232,6 +253,7 @@ public final class WatchHub implements AutoCloseable {
         stream.watchers.forEach(this::drop);
         stream.watchers.forEach(memory::remove);
         stream.watchers.clear();
+        watching.remove(stream);
         counters.streams.decrementAndGet();
         slowStreams.addAndGet(stream.isQuick ? 0 : -1);
     }
@@ -433,7 +455,7 @@ public final class WatchHub implements AutoCloseable {
         }
         long revision = events.revision();
         try (ReadView view = views.open()) {
-            return revision <= view.compactRevision()
+            return revision <= view.compactRevision() || revision > view.revision()
                     ? events
                     : view.history(_ -> true, revision, revision, 1, true).revisions().getFirst();
         }

@@ -2,7 +2,6 @@ package io.leme.store.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.apply.CommandAdmission.CommandAccessCheck;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
 import io.leme.store.base.Bytes;

@@ -76,6 +76,8 @@ final class CommandReader {
             case Tags.RAISE_FORMAT -> new RaiseFormat(input.varint(), input.list(input::fixed64));
             case Tags.BEGIN_TIMELINE -> new BeginTimeline(input.fixed64(), input.fixed64());
             case Tags.SET_TIME_BACK -> new SetTimeBack(input.fixed64());
+            case Tags.FOLLOW_TRANSITION -> FollowCodec.transition(input);
+            case Tags.FOLLOW_COPY -> FollowCodec.copy(input);
             default -> auth(tag);
         };
     }

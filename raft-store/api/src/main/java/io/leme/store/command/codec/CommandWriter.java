@@ -11,6 +11,7 @@ import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
@@ -105,6 +106,7 @@ record CommandWriter(ByteOutput output) {
             case RaiseFormat raise -> format(raise);
             case BeginTimeline begin -> timeline(begin);
             case SetTimeBack back -> time(back);
+            case FollowChange change -> FollowCodec.writeChange(change, output);
         }
     }
 

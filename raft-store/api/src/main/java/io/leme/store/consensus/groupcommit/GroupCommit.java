@@ -5,6 +5,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
+import io.leme.store.command.FollowChange;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.AuthoredProposer;
@@ -107,8 +108,9 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     @Override
     public CompletableFuture<Result> propose(Command command, Author author) {
         int bytes = EnvelopeCodec.encodedSize(command);
-        int maxBytes = Math.min(limits.maxRequestBytes(), log.maxEntryBytes() - ENVELOPE_OVERHEAD);
-        if (bytes > maxBytes) {
+        // A follower has to take whatever its source has accepted.
+        if (bytes > log.maxEntryBytes() - ENVELOPE_OVERHEAD
+                || (bytes > limits.maxRequestBytes() && !(command instanceof FollowChange))) {
             return StoreError.REQUEST_TOO_LARGE.failedFuture();
         }
 

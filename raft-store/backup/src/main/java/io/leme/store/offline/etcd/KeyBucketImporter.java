@@ -1,18 +1,13 @@
 package io.leme.store.offline.etcd;
 
-import io.leme.store.base.Bytes;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.txn.KeyImporter;
-import io.leme.store.offline.BadSnapshotException;
-import io.leme.store.offline.bolt.Bucket;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
-import io.leme.wire.kv.KeyValue;
 import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,38 +45,19 @@ final class KeyBucketImporter {
     }
 
     /// @return the last revision, or 1 if there is none
-    long copy(Bucket root) throws IOException {
-        Optional<Bucket> keys = root.bucket(EtcdDatabase.KEYS);
-        if (keys.isPresent()) {
-            keys.get().forEach(this::copy);
-            write();
-        }
-        return revision;
+    long copy(EtcdContent content) throws IOException {
+        long last = content.forEachVersion(this::copy).revision();
+        write();
+        return last;
     }
 
-    private void copy(Bytes key, Bytes row) throws IOException {
-        RevisionKey revisionKey = RevisionKey.of(key);
-        revision = Math.max(revision, revisionKey.main());
-        KeyValue keyValue = KeyValue.parseFrom(row.toArray());
-        // A row without a key marks a revision that a restore has bumped.
-        if (keyValue.getKey().isEmpty()) {
-            return;
-        }
-        if (revisionKey.deletion()) {
-            target.delete(
-                    AuthBucketReader.bytes(keyValue.getKey()),
-                    revisionKey.main(),
-                    revisionKey.sub());
-        } else if (keyValue.getModRevision() == revisionKey.main() && revisionKey.main() > 0) {
-            target.put(convert(keyValue), revisionKey.sub());
-        } else {
-            throw new BadSnapshotException(
-                    "the database is damaged: the row of revision %d has the revision %d"
-                            .formatted(revisionKey.main(), keyValue.getModRevision()));
-        }
+    private void copy(KeyVersion version) {
+        target.add(version);
+        revision = version.revision();
+        int bytes = version.kv().key().length() + version.kv().value().length();
         batchRows++;
-        batchBytes += row.length();
-        totalBytes += row.length();
+        batchBytes += bytes;
+        totalBytes += bytes;
         if (batchRows == MAX_BATCH_ROWS || batchBytes >= MAX_BATCH_BYTES) {
             write();
         }
@@ -99,15 +75,5 @@ final class KeyBucketImporter {
             reportedNanos = ticker.nanos();
             LOG.info("read {} MiB of keys, up to revision {}", totalBytes >> 20, revision);
         }
-    }
-
-    private static VersionedKeyValue convert(KeyValue keyValue) {
-        return new VersionedKeyValue(
-                AuthBucketReader.bytes(keyValue.getKey()),
-                AuthBucketReader.bytes(keyValue.getValue()),
-                keyValue.getCreateRevision(),
-                keyValue.getModRevision(),
-                keyValue.getVersion(),
-                keyValue.getLease());
     }
 }

@@ -38,7 +38,8 @@ public final class AuthInterceptor implements ServerInterceptor {
                     "etcdserverpb.Cluster/MemberAdd",
                     "etcdserverpb.Cluster/MemberRemove",
                     "etcdserverpb.Cluster/MemberUpdate",
-                    "etcdserverpb.Cluster/MemberPromote");
+                    "etcdserverpb.Cluster/MemberPromote",
+                    "lemepb.Follow/Promote");
 
     private static final Set<String> USER_METHODS =
             Set.of(
@@ -49,7 +50,8 @@ public final class AuthInterceptor implements ServerInterceptor {
                     "etcdserverpb.Lease/LeaseKeepAlive",
                     "etcdserverpb.Lease/LeaseTimeToLive",
                     "etcdserverpb.Lease/LeaseLeases",
-                    "etcdserverpb.Cluster/MemberList");
+                    "etcdserverpb.Cluster/MemberList",
+                    "lemepb.Follow/Status");
 
     private final CallerAuthenticator callers;
     private final BiFunction<ServerCall<?, ?>, Metadata, Optional<String>> commonName;

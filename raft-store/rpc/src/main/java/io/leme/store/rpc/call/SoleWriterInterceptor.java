@@ -36,6 +36,7 @@ public final class SoleWriterInterceptor implements ServerInterceptor {
                     "lemepb.History/Locate",
                     "lemepb.History/Changes",
                     "lemepb.Top/Top",
+                    "lemepb.Follow/Status",
                     "grpc.health.v1.Health/Check",
                     "grpc.health.v1.Health/List",
                     "grpc.health.v1.Health/Watch");

@@ -9,6 +9,7 @@ import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
@@ -64,6 +65,7 @@ final class LoggedRequests {
             case ExpireLease expiry -> expiry(expiry);
             case SwitchAlarm alarm -> new Etcd("alarm", alarm(alarm));
             case AuthChange change -> auth(change);
+            case FollowChange change -> follow(change);
             case Login login ->
                     new Etcd(
                             "authenticate", AuthenticateRequest.newBuilder().setName(login.user()));
@@ -89,6 +91,20 @@ final class LoggedRequests {
     /// Member ids as `etcdctl member list` prints them.
     static String textIds(List<Long> members) {
         return members.stream().map(Long::toHexString).collect(joining(", ", "[", "]"));
+    }
+
+    /// Leaves out the data, which includes the hashes of passwords.
+    private static LoggedRequest follow(FollowChange change) {
+        String step =
+                switch (change) {
+                    case FollowChange.Transition transition ->
+                            transition.from().phase() + " to " + transition.to().phase();
+                    case FollowChange.Copy(_, FollowChange.Events events)
+                            when !events.versions().isEmpty() ->
+                            "Events up to revision " + events.versions().getLast().revision();
+                    case FollowChange.Copy copy -> copy.content().getClass().getSimpleName();
+                };
+        return new Own("follow", "step: \"" + step + '"', "{\"step\":\"" + step + "\"}");
     }
 
     private static LoggedRequest expiry(ExpireLease expiry) {

@@ -53,6 +53,12 @@ public final class AutoCompactor {
     }
 
     public void run() {
+        long current = revision.getAsLong();
+        if (current < (notes.isEmpty() ? compacted : notes.getLast())) {
+            // A follower has taken a snapshot of a source that was restored.
+            notes.clear();
+            compacted = 0;
+        }
         switch (mode) {
             case AutoCompaction.Off off -> {
                 // Automatic compaction is disabled.

@@ -8,11 +8,12 @@ import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.SnapshotDownload;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,11 +43,11 @@ final class ClientOptions {
         if (chain.isPresent() != secret.isPresent()) {
             throw new InvalidSettingsException("--cert and --key need each other");
         }
-        String scheme = trusted.isPresent() || chain.isPresent() ? "https" : "http";
+        boolean secure = trusted.isPresent() || chain.isPresent();
         List<URI> urls =
                 Stream.of(endpointList().orElse("127.0.0.1:2379").split(","))
                         .filter(text -> !text.isBlank())
-                        .map(text -> url(text.strip(), scheme))
+                        .map(text -> url(text.strip(), secure))
                         .toList();
         if (urls.isEmpty()) {
             throw new InvalidSettingsException("--endpoints names no member");
@@ -58,28 +59,38 @@ final class ClientOptions {
                 .toList();
     }
 
+    /// Asks on standard input, unless `--yes` is given.
+    ///
+    /// @param declined printed for any answer but yes
+    /// @param verb what `--yes` does without asking
+    boolean isConfirmed(String question, String declined, String verb) throws IOException {
+        if (line.isOn("--yes")) {
+            return true;
+        }
+        System.out.print(question + "? [y/N] ");
+        System.out.flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+        if (answer != null && answer.strip().matches("(?i)y|yes")) {
+            return true;
+        }
+        System.out.println(
+                answer == null
+                        ? "\n" + declined + "; --yes " + verb + " without asking"
+                        : declined);
+        return false;
+    }
+
     private Optional<String> endpointList() {
         return line.isGiven("--endpoints")
                 ? Optional.of(String.join(",", line.all("--endpoints")))
                 : value("--endpoints");
     }
 
-    private static URI url(String text, String defaultScheme) {
-        try {
-            var url =
-                    new URI(
-                            text.matches("(?i)(https?://|unixs?:).*")
-                                    ? text
-                                    : defaultScheme + "://" + text);
-            var socket = new SocketUrl(url);
-            if (socket.unixPath().isPresent()
-                    || (socket.port() > 0 && socket.port() <= 0xffff && !socket.host().isEmpty())) {
-                return url;
-            }
-        } catch (URISyntaxException ignored) {
-            // Refused below.
-        }
-        throw new InvalidSettingsException("--endpoints: not [http[s]://]HOST:PORT: " + text);
+    private static URI url(String text, boolean secure) {
+        return SocketUrl.endpoint(text, secure)
+                .orElseThrow(() ->
+                        new InvalidSettingsException(
+                                "--endpoints: not [http[s]://]HOST:PORT: " + text));
     }
 
     /// With `--password`, a colon belongs to the name, as in etcdctl.

@@ -1,7 +1,5 @@
 package io.leme.store.cli.snapshot;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.leme.common.cli.CommandLine;
 import io.leme.store.base.Bytes;
 import io.leme.store.offline.DataDirectoryBuilder;
@@ -11,10 +9,7 @@ import io.leme.store.offline.prefix.TargetStore;
 import io.leme.store.rpc.RemoteTargetStore;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -45,7 +40,11 @@ record PrefixOptions(CommandLine line, ClientOptions client) {
                     System.out.println("nothing to write");
                     return true;
                 }
-                return isConfirmed(target.endpoint()) && carryOut(restore);
+                return client.isConfirmed(
+                                "Make these changes to " + target.endpoint(),
+                                "nothing was written",
+                                "writes")
+                        && carryOut(restore);
             }
         }
     }
@@ -84,23 +83,6 @@ record PrefixOptions(CommandLine line, ClientOptions client) {
         if (counts.containsKey(KeyAction.SKIP_EXPIRED)) {
             System.out.println("--regrant-leases would restore the keys whose lease has ended");
         }
-    }
-
-    private boolean isConfirmed(URI endpoint) throws IOException {
-        if (line.isOn("--yes")) {
-            return true;
-        }
-        System.out.print("Make these changes to " + endpoint + "? [y/N] ");
-        System.out.flush();
-        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
-        if (answer != null && answer.strip().matches("(?i)y|yes")) {
-            return true;
-        }
-        System.out.println(
-                answer == null
-                        ? "\nnothing was written; --yes writes without asking"
-                        : "nothing was written");
-        return false;
     }
 
     private static boolean carryOut(PrefixRestore restore) throws IOException {

@@ -5,6 +5,7 @@ import io.leme.common.cli.CommandSpec;
 import io.leme.common.cli.UsageException;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.follow.PromoteCommand;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
 import io.leme.store.offline.etcd.EtcdSnapshot;
@@ -20,7 +21,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// Runs the subcommands of `leme snapshot` and `leme import`.
+/// Runs the subcommands of `leme snapshot` and `leme import`, and `leme promote`.
 public final class SnapshotCommands {
     private SnapshotCommands() {}
 
@@ -38,6 +39,7 @@ public final class SnapshotCommands {
                 case "snapshot verify" -> new VerifyBackupCommand(new BackupOptions(line)).run();
                 case "snapshot log" -> new LogCommand(line, isJson(line)).run();
                 case "import etcd-snapshot" -> importEtcd(line);
+                case "promote" -> promote(line);
                 default -> throw new IllegalStateException(line.command().name());
             };
         } catch (InvalidSettingsException invalid) {
@@ -80,6 +82,33 @@ public final class SnapshotCommands {
                         .build(source.withoutAlarms(), StateRestore.DEFAULT);
         System.out.println("imported revision " + hash.revision());
         return 0;
+    }
+
+    private static int promote(CommandLine line) throws IOException {
+        line.exclude("--abort", "--force", "--dry-run");
+        line.need("--force", "--bump-revision");
+        long bump = line.longNumber("--bump-revision");
+        if (bump < 2) {
+            line.problem("--bump-revision", "is less than 2");
+        }
+        var client = new ClientOptions(line.check(), System.getenv());
+        try (var command = new PromoteCommand(client.members(), System.out)) {
+            if (line.isOn("--abort")) {
+                command.abort();
+                return 0;
+            }
+            boolean dryRun = line.isOn("--dry-run");
+            boolean promoted =
+                    command.promote(
+                            line.isOn("--force") ? bump : 0,
+                            () ->
+                                    !dryRun
+                                            && client.isConfirmed(
+                                                    "Promote this cluster",
+                                                    "nothing was changed",
+                                                    "promotes"));
+            return promoted || dryRun ? 0 : 1;
+        }
     }
 
     /// `simple` is etcdctl's name for `text`.

@@ -8,6 +8,7 @@ import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
@@ -110,7 +111,7 @@ public final class ApplyLatencyMetrics {
             case Login login -> "Authenticate";
             case CallerCommand caller -> operation(caller.command());
             case AuthChange change -> operation(change);
-            case PublishMember _, MemberChange _, MetaChange _ -> "";
+            case PublishMember _, MemberChange _, MetaChange _, FollowChange _ -> "";
         };
     }
 

@@ -1,6 +1,7 @@
 package io.leme.store.mvcc.txn;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.range.KeyReader;
@@ -33,8 +34,23 @@ public final class KeyImporter {
     }
 
     /// Imports a version of a key, and attaches the key to its lease if that exists.
-    public void put(VersionedKeyValue kv, long sub) {
-        supersede(kv.key(), kv.modRevision());
+    ///
+    /// @return whether the key existed before
+    public boolean add(KeyVersion version) {
+        Bytes key = version.kv().key();
+        StoredVersion current = keys.latest(key);
+        if (current != null) {
+            supersede(key, current, version.revision());
+        }
+        if (version.deletion()) {
+            delete(key, version.revision(), version.sub());
+        } else {
+            put(version.kv(), version.sub());
+        }
+        return current != null;
+    }
+
+    private void put(VersionedKeyValue kv, long sub) {
         if (maxFormat >= StateFormat.SEPARATE_VALUES && ValueTable.isLarge(kv.value())) {
             StateFormat.raise(rows, StateFormat.SEPARATE_VALUES);
         }
@@ -58,8 +74,7 @@ public final class KeyImporter {
         }
     }
 
-    public void delete(Bytes key, long revision, long sub) {
-        supersede(key, revision);
+    private void delete(Bytes key, long revision, long sub) {
         rows.delete(Table.LIVE, key);
         if (isHistory(revision)) {
             rows.append(Table.REVISIONS, EventRow.key(revision, sub), EventRow.delete(key));
@@ -69,11 +84,7 @@ public final class KeyImporter {
     /// Moves the current version to the past. Versions that the compaction has hidden are dropped,
     /// and so are versions that were created and replaced within one revision, because they were
     /// never visible.
-    private void supersede(Bytes key, long revision) {
-        StoredVersion current = keys.latest(key);
-        if (current == null) {
-            return;
-        }
+    private void supersede(Bytes key, StoredVersion current, long revision) {
         ValueTable.release(rows, current, revision);
         if (current.lease() != 0) {
             leases.detach(current.lease(), key);

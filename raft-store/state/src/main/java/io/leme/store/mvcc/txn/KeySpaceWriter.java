@@ -5,11 +5,13 @@ import io.leme.store.command.Author;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.lease.LeaseTable;
@@ -24,10 +26,12 @@ import io.leme.store.mvcc.revision.Stamp;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.StateFormat;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Changes the key space while one log entry is applied. Every command sees the effects of the
 /// previous ones and gets at most one revision. It is atomic: a command that throws
@@ -191,6 +195,63 @@ public final class KeySpaceWriter {
                             .formatted(key, lease));
         }
         return current;
+    }
+
+    /// Writes the events of another cluster. A revision may be too large for memory, so it may come
+    /// in parts, each alone in its call. Such a revision is not among the [#changes].
+    ///
+    /// @param firstSub the number of events that were written of the first revision
+    /// @param complete whether the last revision ends here
+    /// @throws StoreErrorException CORRUPT if the events do not continue the history
+    public void replay(List<KeyVersion> events, long firstSub, boolean complete) {
+        if (!new ContinuityCheck(keys).passes(events, revision + 1, firstSub)) {
+            throw new StoreErrorException(StoreError.CORRUPT);
+        }
+        Mutation mutation = begin();
+        mutation.continueAt(firstSub);
+        for (KeyVersion event : events) {
+            if (event.revision() > mutation.revision()) {
+                commit(mutation);
+                mutation = begin();
+            }
+            if (heldBytes + mutation.heldBytes() > MemoryLimit.MAX_BYTES / 8) {
+                mutation.skipPreviousValues();
+            }
+            VersionedKeyValue kv = event.kv();
+            StoredVersion current = keys.latest(kv.key());
+            if (event.deletion()) {
+                mutation.delete(kv.key(), Objects.requireNonNull(current));
+            } else {
+                mutation.put(kv.key(), kv.value(), kv.lease(), current);
+            }
+        }
+        commit(mutation);
+        if (firstSub > 0 || !complete) {
+            changes.removeLast();
+        }
+        if (!complete) {
+            revision--;
+        }
+    }
+
+    /// As [KeyImporter]. The revision stays as it is until [#skipTo].
+    public void importVersions(List<KeyVersion> versions, long compacted) {
+        var importer = new KeyImporter(rows, compacted, StateFormat.LATEST);
+        for (KeyVersion version : versions) {
+            Bytes key = version.kv().key();
+            if (importer.add(version)) {
+                counter.deleted(key);
+            }
+            if (!version.deletion()) {
+                counter.created(key);
+            }
+            latest.remove(key);
+        }
+    }
+
+    public void skipTo(long newRevision, long newCompactRevision) {
+        revision = newRevision;
+        compactRevision = newCompactRevision;
     }
 
     private RevisionWindow revisions() {

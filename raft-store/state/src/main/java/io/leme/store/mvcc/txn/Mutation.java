@@ -41,6 +41,7 @@ final class Mutation {
     private final List<@Nullable StoredVersion> versions = new ArrayList<>(1);
 
     private final Map<Bytes, StoredVersion> superseded = new HashMap<>(2);
+    private long firstSub;
     private long heldBytes;
     private boolean readsPreviousValues = true;
     private boolean lacksPrevious;
@@ -60,6 +61,11 @@ final class Mutation {
         this.leases = leases;
         this.stored = stored;
         this.revision = revision;
+    }
+
+    /// Continues a revision of which earlier entries have written `sub` events.
+    void continueAt(long sub) {
+        firstSub = sub;
     }
 
     boolean isEmpty() {
@@ -105,10 +111,10 @@ final class Mutation {
         for (int sub = 0; sub < events.size(); sub++) {
             Bytes key = events.get(sub).kv().key();
             StoredVersion version = versions.get(sub);
-            Stamp inRow = sub == 0 ? stamp : null;
+            Stamp inRow = firstSub + sub == 0 ? stamp : null;
             rows.append(
                     Table.REVISIONS,
-                    EventRow.key(revision, sub),
+                    EventRow.key(revision, firstSub + sub),
                     version == null
                             ? EventRow.delete(key, inRow)
                             : EventRow.put(key, version, inRow));
@@ -135,7 +141,7 @@ final class Mutation {
     void put(Bytes key, Bytes value, long lease, @Nullable StoredVersion current) {
         long create = current == null ? revision : current.create();
         long version = current == null ? 1 : current.version() + 1;
-        int sub = events.size();
+        long sub = firstSub + events.size();
         StoredValue storedValue = ValueTable.store(rows, revision, sub, value);
         var next = new StoredVersion(revision, sub, create, version, lease, storedValue);
 

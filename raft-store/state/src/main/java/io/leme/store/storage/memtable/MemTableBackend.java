@@ -53,7 +53,7 @@ public final class MemTableBackend implements Backend {
     private long createdMemTables = 1;
 
     /// Number of memtables drained into the engine, which is also the engine's generation in
-    /// [PointLookupCache]. Changes only on the drain thread.
+    /// [PointLookupCache]. Changes on no other thread while a memtable is drained.
     private long drainedMemTables;
 
     private @Nullable Throwable failure;
@@ -191,6 +191,19 @@ public final class MemTableBackend implements Backend {
             requireOpen();
             drainAll();
             return engine;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Writes a batch of the engine that may change any rows, as a generation of its own.
+    public void writeToEngine(Batch batch) {
+        lock.lock();
+        try {
+            drainToEngine().write(batch);
+            createdMemTables++;
+            cache.allChanged(drainedMemTables + 1);
+            finishDrain();
         } finally {
             lock.unlock();
         }

@@ -83,6 +83,13 @@ final class PointLookupCache {
         lastChanges.setRelease(changeIndexOf(hash(key)), generation);
     }
 
+    /// As [#changed], for all keys.
+    void allChanged(long generation) {
+        for (int i = 0; i < lastChanges.length(); i++) {
+            lastChanges.setRelease(i, generation);
+        }
+    }
+
     private int changeIndexOf(int hash) {
         return hash & lastChanges.length() - 1;
     }

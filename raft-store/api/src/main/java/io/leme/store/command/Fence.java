@@ -1,0 +1,38 @@
+package io.leme.store.command;
+
+/// The CORRUPT alarm with which a follower stops the writes of its source. Its member id is a
+/// constant (16 bits), a random number of the follower (28) and the number of the attempt (20). So
+/// a late request to remove the fence of an aborted attempt can't remove that of another one.
+public record Fence(long id) {
+    private static final long MARK = 0xfe9c;
+    private static final int MARK_SHIFT = 48;
+    private static final int ATTEMPT_BITS = 20;
+    private static final long ATTEMPT_MASK = (1L << ATTEMPT_BITS) - 1;
+
+    /// Attempt 0, which is never raised.
+    public static Fence initial(long random) {
+        return new Fence(
+                (MARK << MARK_SHIFT) | ((random >>> (Long.SIZE - MARK_SHIFT)) & ~ATTEMPT_MASK));
+    }
+
+    public static boolean isFence(Alarm alarm) {
+        return alarm.kind() == Alarm.Kind.CORRUPT && alarm.member() >>> MARK_SHIFT == MARK;
+    }
+
+    public Fence next() {
+        return new Fence(id + 1);
+    }
+
+    public boolean isInitial() {
+        return (id & ATTEMPT_MASK) == 0;
+    }
+
+    public Alarm alarm() {
+        return new Alarm(id, Alarm.Kind.CORRUPT);
+    }
+
+    /// Whether `alarm` is this fence, or that of an earlier attempt of the same follower.
+    public boolean covers(Alarm alarm) {
+        return isFence(alarm) && alarm.member() >= (id & ~ATTEMPT_MASK) && alarm.member() <= id;
+    }
+}

@@ -1,0 +1,229 @@
+package io.leme.store.follow;
+
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.leme.store.auth.AuthState;
+import io.leme.store.command.Alarm;
+import io.leme.store.command.FollowState;
+import io.leme.store.command.FollowState.Phase;
+import io.leme.store.config.FollowSettings;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
+import io.leme.wire.rpc.AuthStatusResponse;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseKeepAliveRequest;
+import io.leme.wire.rpc.ResponseHeader;
+import java.net.ConnectException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Passes calls on to the source as long as the cluster is a follower. Each call first reads the
+/// cluster's state linearizably, because a fenced source still answers reads and renews leases.
+///
+/// Its blocking methods run on virtual threads ([#submit]). They return nothing if the cluster was
+/// promoted, so that this member has to serve the call, and throw [StoreErrorException] or the
+/// source's [StatusRuntimeException].
+final class CallRouter implements AutoCloseable {
+    private static final int MAX_CALLS = 10_000;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
+
+    /// Short, because a fenced etcd never answers the renewal of an expired lease.
+    private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Replica replica;
+    private final SourceMonitor monitor;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final Semaphore calls = new Semaphore(MAX_CALLS);
+    private final SharedBarrier revision;
+    private final SharedBarrier users;
+
+    CallRouter(Replica replica, SourceMonitor monitor) {
+        this.replica = replica;
+        this.monitor = monitor;
+        this.revision =
+                new SharedBarrier(() -> read(SourceMember::header, header -> header), threads);
+        this.users = new SharedBarrier(this::catchUpWithUsers, threads);
+    }
+
+    <T> CompletableFuture<T> submit(Supplier<T> call) {
+        if (!calls.tryAcquire()) {
+            return StoreError.TOO_MANY_REQUESTS.failedFuture();
+        }
+        return CompletableFuture.supplyAsync(call, threads).whenComplete((_, _) -> calls.release());
+    }
+
+    /// Completes when this member has all that the source had at the call.
+    CompletableFuture<Void> awaitSource() {
+        return revision.await();
+    }
+
+    /// Waits until the permissions and the leases' keys here are as recent as those of the source.
+    void awaitUsers() {
+        Waits.result(users.await());
+    }
+
+    private void catchUpWithUsers() {
+        Optional<AuthStatusResponse> status =
+                read(SourceMember::authStatus, AuthStatusResponse::getHeader);
+        if (status.isPresent()
+                && !replica.entries.until(() -> hasUsers(status.get()), Replica.TIMEOUT)) {
+            throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);
+        }
+    }
+
+    /// Enabling authentication is the one change that keeps the auth revision.
+    private boolean hasUsers(AuthStatusResponse status) {
+        AuthState own = replica.parts.state().auth();
+        return !replica.state().isFollower()
+                || own.revision() > status.getAuthRevision()
+                || (own.revision() == status.getAuthRevision()
+                        && (own.enabled() || !status.getEnabled()));
+    }
+
+    /// Does not wait during a promotion, because the lease would expire if that is aborted.
+    Optional<Long> renew(long lease) {
+        if (replica.settings.mode() != FollowSettings.Mode.FORWARDING
+                && replica.current().isFollower()) {
+            throw new StoreErrorException(StoreError.FOLLOWER);
+        }
+        var request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
+        return repeat((source, _) ->
+                source.call(LeaseGrpc.getLeaseKeepAliveMethod(), request, RENEWAL_TIMEOUT)
+                        .getTTL());
+    }
+
+    /// Returns when this member has the revision of the response.
+    <A> Optional<A> read(Function<SourceMember, A> call, Function<A, ResponseHeader> header) {
+        return repeat((source, before) -> {
+            A response = call.apply(source);
+            awaitApplied(before, header.apply(response), StoreError.SOURCE_UNAVAILABLE);
+            return response;
+        });
+    }
+
+    /// For a call that may be sent several times.
+    <A> Optional<A> repeat(BiFunction<SourceMember, Replica.Applied, A> call) {
+        long startNanos = replica.nanos();
+        for (SourceMember source = route(false, startNanos);
+                source != null;
+                source = route(false, startNanos)) {
+            try {
+                return Optional.of(call.apply(source, replica.applied()));
+            } catch (StatusRuntimeException failure) {
+                if (failure.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
+                    monitor.failed(source);
+                }
+                Waits.pause(RETRY_PAUSE);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Sends a write again only if the source has certainly not applied it.
+    ///
+    /// @param authorize throws unless the caller may make the write
+    <Q, A> Optional<A> write(
+            MethodDescriptor<Q, A> method,
+            Q request,
+            Runnable authorize,
+            Function<A, ResponseHeader> header) {
+        long startNanos = replica.nanos();
+        for (SourceMember source = route(true, startNanos);
+                source != null;
+                source = route(true, startNanos)) {
+            authorize.run();
+            Replica.Applied before = replica.applied();
+            try {
+                A response = source.call(method, request, Replica.TIMEOUT);
+                awaitApplied(before, header.apply(response), StoreError.TIMEOUT);
+                return Optional.of(response);
+            } catch (StatusRuntimeException failure) {
+                requireRepeatable(source, failure, before.state());
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void requireRepeatable(
+            SourceMember source, StatusRuntimeException failure, FollowState before) {
+        if (failure.getCause() instanceof ConnectException
+                || SourceMember.needsLogin(failure)
+                || SourceMember.is(failure, StoreError.AUTH_FAILED)) {
+            monitor.failed(source);
+        } else if (!SourceMember.isResponse(failure)) {
+            monitor.failed(source);
+            throw new StoreErrorException(StoreError.TIMEOUT_CONNECTION_LOST);
+        } else if (SourceMember.is(failure, StoreError.CORRUPT, StoreError.FOLLOWER)
+                && !replica.current().fence().isInitial()) {
+            // The fence of this cluster: it takes over, or is about to remove it.
+            replica.changes.until(() -> !replica.state().equals(before), RETRY_PAUSE);
+        } else {
+            throw failure;
+        }
+    }
+
+    /// The member to call; null after a promotion. A write waits while one is under way.
+    private @Nullable SourceMember route(boolean writes, long startNanos) {
+        for (FollowState state = replica.current(); state.isFollower(); state = replica.state()) {
+            boolean held = writes && state.phase() == Phase.PROMOTING;
+            if (writes && !held) {
+                requireWritable();
+            }
+            Duration left = Replica.TIMEOUT.minus(replica.since(startNanos));
+            if (left.isNegative() || state.source().clusterId() == 0) {
+                throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);
+            }
+            SourceMember source = monitor.member();
+            if (source != null && !held) {
+                return source;
+            }
+            FollowState seen = state;
+            replica.changes.until(
+                    () -> !replica.state().equals(seen) || (!held && monitor.member() != null),
+                    left);
+        }
+        return null;
+    }
+
+    /// With an alarm the follower copies nothing, so a write would never be answered.
+    private void requireWritable() {
+        if (replica.settings.mode() != FollowSettings.Mode.FORWARDING) {
+            throw new StoreErrorException(StoreError.FOLLOWER);
+        }
+        List<Alarm> alarms = replica.parts.state().alarms();
+        if (!alarms.isEmpty()) {
+            throw new StoreErrorException(
+                    alarms.getFirst().kind() == Alarm.Kind.NO_SPACE
+                            ? StoreError.NO_SPACE
+                            : StoreError.CORRUPT);
+        }
+    }
+
+    private void awaitApplied(Replica.Applied before, ResponseHeader header, StoreError otherwise) {
+        if (!continues(before, header)
+                || !replica.awaitRevision(before.state(), header.getRevision(), Replica.TIMEOUT)) {
+            throw new StoreErrorException(otherwise);
+        }
+    }
+
+    /// False for the response of a source that was restored, which the leader may not know yet.
+    static boolean continues(Replica.Applied before, ResponseHeader header) {
+        return header.getClusterId() == before.state().source().clusterId()
+                && header.getRevision() >= before.revision();
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,37 @@
+package io.leme.store.follow;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.leme.store.error.StoreErrorException;
+
+/// Says why a follower can't go on, in words for an operator.
+sealed class FollowException extends RuntimeException {
+    FollowException(String message) {
+        super(message, null, false, false);
+    }
+
+    /// The source does not continue the history of the follower.
+    static final class Diverged extends FollowException {
+        Diverged(String message) {
+            super(message);
+        }
+    }
+
+    /// One line for any failure of a call to the source or to the log.
+    static String describe(Throwable failure) {
+        if (failure instanceof StatusRuntimeException call) {
+            Throwable cause = call.getCause();
+            while (cause != null && cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            if (call.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                return "no response in time";
+            }
+            return String.valueOf(
+                    cause == null ? call.getStatus().getDescription() : cause.getMessage());
+        }
+        boolean expected =
+                failure instanceof FollowException || failure instanceof StoreErrorException;
+        return expected ? String.valueOf(failure.getMessage()) : failure.toString();
+    }
+}

@@ -1,0 +1,166 @@
+package io.leme.store.follow;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.leme.store.error.StoreError;
+import io.leme.store.rpc.MemberConnection;
+import io.leme.store.rpc.SnapshotDownload;
+import io.leme.wire.follow.FollowGrpc;
+import io.leme.wire.follow.FollowStatus;
+import io.leme.wire.follow.FollowStatus.Phase;
+import io.leme.wire.follow.PromoteRequest;
+import io.leme.wire.follow.PromoteRequest.Action;
+import io.leme.wire.rpc.AuthGrpc;
+import io.leme.wire.rpc.AuthStatusRequest;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+
+/// The client side of `leme promote`. The cluster does the work, so this may be killed at any time.
+public final class PromoteCommand implements AutoCloseable {
+    /// A plan hashes all keys on both sides.
+    private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(30);
+
+    private final MemberConnection connection;
+    private final PrintStream out;
+
+    /// Asks the operator.
+    public interface Confirmation {
+        boolean isGiven() throws IOException;
+    }
+
+    /// Connects to the first of `members` that reaches a leader.
+    public PromoteCommand(List<SnapshotDownload.Member> members, PrintStream out)
+            throws IOException {
+        this.connection =
+                MemberConnection.toFirstAvailable(
+                        members,
+                        channel ->
+                                AuthGrpc.newBlockingStub(channel)
+                                        .withDeadlineAfter(Replica.TIMEOUT)
+                                        .authStatus(AuthStatusRequest.getDefaultInstance()));
+        this.out = out;
+    }
+
+    /// @param revisionBump positive for a forced promotion
+    /// @return false if it was not confirmed
+    public boolean promote(long revisionBump, Confirmation confirmation) throws IOException {
+        boolean forced = revisionBump > 0;
+        var request = PromoteRequest.newBuilder().setRevisionBump(revisionBump);
+        out.println(
+                forced
+                        ? "Checking that the source is down."
+                        : "Comparing the follower with its source.");
+        FollowStatus plan = call(request.setAction(Action.PLAN), "");
+        if (plan.getPhase() == Phase.PROMOTED) {
+            out.printf(
+                    "This cluster was already promoted, at revision %d.%n",
+                    plan.getPromotedRevision());
+            return true;
+        }
+        show(plan, revisionBump);
+        if (!confirmation.isGiven()) {
+            return false;
+        }
+        out.println("Promoting.");
+        FollowStatus result =
+                call(
+                        request.setAction(Action.PROMOTE).setFence(plan.getFence()),
+                        "\nRun the command again to see the outcome, or with --abort.");
+        if (result.getPhase() == Phase.PROMOTING) {
+            throw new IOException(
+                    "the promotion has not ended yet; run the command again, or with --abort");
+        }
+        if (result.getPhase() != Phase.PROMOTED) {
+            throw new IOException(
+                    "not promoted, so the source stays in charge: "
+                            + (result.getOutcome().isEmpty()
+                                    ? "the follower has changed since the plan"
+                                    : result.getOutcome()));
+        }
+        out.printf(
+                "Promoted at revision %d: %s.%n",
+                result.getPromotedRevision(), result.getOutcome());
+        out.println(
+                forced
+                        ? "The old cluster must stay down."
+                        : "Stop the old cluster now. Do not disarm its CORRUPT alarm.");
+        return true;
+    }
+
+    private void show(FollowStatus plan, long revisionBump) {
+        out.printf("Source:   %s%n", String.join(",", plan.getSourceEndpointsList()));
+        out.printf(
+                "Follower: %s, at revision %d%n",
+                connection.member().endpoint(), plan.getHeader().getRevision());
+        if (revisionBump > 0) {
+            out.println("Plan:");
+            out.printf(
+                    "  1. Add %d to the revision and mark it compacted, so that watchers list again.%n",
+                    revisionBump);
+            out.println("  2. Take writes. The old cluster is not fenced, so it must stay down.");
+        } else if (plan.getPhase() == Phase.PROMOTING) {
+            out.println("Plan: wait for the promotion that is under way.");
+        } else {
+            out.print(
+                    """
+                    The hashes are equal.
+                    Plan:
+                      1. Hold the writes that arrive at the follower.
+                      2. Fence the source with a CORRUPT alarm, which stops its writes.
+                      3. Copy the last revisions, leases and users.
+                      4. Take writes at the same revision. Watches and leases continue.
+                    """);
+        }
+        plan.getWarningsList().forEach(warning -> out.println("Warning: " + warning + "."));
+    }
+
+    public void abort() throws IOException {
+        FollowStatus result = call(PromoteRequest.newBuilder().setAction(Action.ABORT), "");
+        if (result.getPhase() == Phase.PROMOTED) {
+            throw new IOException(
+                    "too late: this cluster was promoted at revision "
+                            + result.getPromotedRevision());
+        }
+        out.println("No promotion is under way, and this follower has no fence at the source.");
+    }
+
+    /// @param advice for a failure that leaves the outcome unknown
+    private FollowStatus call(PromoteRequest.Builder request, String advice) throws IOException {
+        try {
+            // A token may expire while the operator reads the plan.
+            connection.logIn();
+            FollowStatus status =
+                    FollowGrpc.newBlockingStub(connection.channel())
+                            .withDeadlineAfter(
+                                    request.getAction() == Action.PLAN
+                                            ? PLAN_TIMEOUT
+                                            : Duration.ofMinutes(1))
+                            .promote(request.build());
+            if (status.getPhase() != Phase.NONE) {
+                return status;
+            }
+        } catch (StatusRuntimeException failure) {
+            if (SourceMember.is(failure, StoreError.SOURCE_UNAVAILABLE)) {
+                throw new IOException(
+                        "the follower cannot reach its source or is far behind it; if the source is lost, use --force",
+                        failure);
+            }
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw new IOException(
+                        FollowException.describe(failure)
+                                + (SourceMember.isTransient(failure) ? advice : ""),
+                        failure);
+            }
+        }
+        throw new IOException(
+                connection.member().endpoint()
+                        + " is not a follower; --endpoints names the cluster that takes over");
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

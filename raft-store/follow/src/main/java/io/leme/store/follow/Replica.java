@@ -1,0 +1,142 @@
+package io.leme.store.follow;
+
+import io.leme.store.command.Fence;
+import io.leme.store.command.FollowChange;
+import io.leme.store.command.FollowState;
+import io.leme.store.command.Result;
+import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.config.FollowSettings;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.mvcc.ReadView;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+/// The follower's own cluster, for threads that may block. Thread-safe.
+final class Replica {
+    /// etcd's default request timeout.
+    static final Duration TIMEOUT = Duration.ofSeconds(7);
+
+    final FollowerParts parts;
+    final FollowSettings settings;
+
+    /// Signalled after each entry.
+    final Waits entries = new Waits();
+
+    /// Signalled when the [FollowState], the leader or the connection to the source has changed.
+    final Waits changes = new Waits();
+
+    private volatile Applied applied = new Applied(FollowState.NONE, 0);
+
+    /// What views of this member show. The revision is kept current only while it is a follower.
+    record Applied(FollowState state, long revision) {}
+
+    Replica(FollowerParts parts, FollowSettings settings) {
+        this.parts = parts;
+        this.settings = settings;
+    }
+
+    synchronized void refresh() {
+        FollowState before = state();
+        try (ReadView view = parts.state().open()) {
+            applied = new Applied(parts.state().follow().state(), view.revision());
+        }
+        entries.signal();
+        if (!before.equals(state())) {
+            changes.signal();
+        }
+    }
+
+    Applied applied() {
+        return applied;
+    }
+
+    FollowState state() {
+        return applied.state;
+    }
+
+    long revision() {
+        return applied.revision;
+    }
+
+    /// The state, read linearizably.
+    FollowState current() {
+        Waits.result(parts.readIndex().await());
+        return state();
+    }
+
+    /// Waits until this member has `revision` of the history that it had at `since`.
+    ///
+    /// @return false after the timeout, or if that history has ended
+    boolean awaitRevision(FollowState since, long revision, Duration timeout) {
+        entries.until(
+                () ->
+                        revision() >= revision
+                                || !state().isFollower()
+                                || state().generation() != since.generation(),
+                timeout);
+        Applied now = applied;
+        if (now.revision < revision && !now.state.isFollower()) {
+            // The former source may have become a follower, and passed a call back to this cluster.
+            now = new Applied(current(), parts.state().revision());
+        }
+        return now.revision >= revision && now.state.generation() == since.generation();
+    }
+
+    /// Changes the state, and tries again if another member was first.
+    ///
+    /// @param change returns its argument to leave it as it is
+    FollowState update(UnaryOperator<FollowState> change) {
+        while (true) {
+            FollowState from = state();
+            FollowState to = change.apply(from);
+            try {
+                if (!to.equals(from)) {
+                    move(from, to);
+                }
+                return to;
+            } catch (StoreErrorException refused) {
+                if (refused.error() != StoreError.FOLLOW_CONFLICT || from.equals(state())) {
+                    throw refused;
+                }
+            }
+        }
+    }
+
+    /// @throws StoreErrorException FOLLOW_CONFLICT unless the state is `from`
+    void move(FollowState from, FollowState to) {
+        Waits.result(parts.proposer().propose(new FollowChange.Transition(from, to)));
+    }
+
+    CompletableFuture<Result> copy(long session, FollowChange.Content content) {
+        var command = new FollowChange.Copy(session, content);
+        parts.quota().accept(EnvelopeCodec.encodedSize(command));
+        return parts.proposer().propose(command);
+    }
+
+    /// Whether another cluster has begun to take over from this one.
+    boolean isFenced() {
+        return parts.state().alarms().stream().anyMatch(Fence::isFence);
+    }
+
+    /// Whether the members are of the source that this cluster has followed so far.
+    boolean hasSameEndpoints() {
+        return !Collections.disjoint(state().source().endpoints(), settings.endpointTexts());
+    }
+
+    /// For temporary files.
+    Path directory() {
+        return parts.settings().member().dataDirectory().resolve("follow");
+    }
+
+    long nanos() {
+        return parts.ticker().nanos();
+    }
+
+    Duration since(long startNanos) {
+        return Duration.ofNanos(nanos() - startNanos);
+    }
+}

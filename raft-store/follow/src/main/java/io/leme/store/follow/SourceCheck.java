@@ -1,0 +1,155 @@
+package io.leme.store.follow;
+
+import io.grpc.StatusRuntimeException;
+import io.leme.store.apply.Applier;
+import io.leme.store.auth.AuthState;
+import io.leme.store.base.Bytes;
+import io.leme.store.command.FollowState;
+import io.leme.store.config.FollowSettings;
+import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.config.MemberDirectory;
+import io.leme.store.config.MemberSettings;
+import io.leme.store.config.SocketUrl;
+import io.leme.store.config.StoreSettings;
+import io.leme.store.mvcc.ReadView;
+import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Table;
+import io.leme.wire.follow.FollowStatus;
+import io.leme.wire.rpc.AuthGrpc;
+import io.leme.wire.rpc.AuthUserListRequest;
+import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.StatusResponse;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// Checks that a cluster can be followed, before anything is copied from it.
+public final class SourceCheck {
+    private static final String ITSELF = "a cluster cannot follow itself";
+
+    private SourceCheck() {}
+
+    /// Runs before the data directory is touched. Only the first start needs the source, because a
+    /// follower has to start without it to be promoted.
+    ///
+    /// @throws InvalidSettingsException if the member must not start
+    public static void beforeStart(StoreSettings store, FollowSettings follow) {
+        Path directory = store.member().dataDirectory();
+        try {
+            requireOtherSockets(store.member().urls(), follow);
+            if (MemberDirectory.owner(directory).isPresent()) {
+                return;
+            }
+            if (Files.exists(directory.resolve("member"))) {
+                throw otherData(directory);
+            }
+            if (!store.existing()) {
+                requireOneCluster(store, follow);
+            }
+        } catch (FollowException refused) {
+            throw new InvalidSettingsException("--follow: " + refused.getMessage());
+        }
+    }
+
+    private static void requireOtherSockets(MemberSettings.Urls urls, FollowSettings follow) {
+        for (URI endpoint : follow.endpoints()) {
+            if (Stream.concat(urls.listenClient().stream(), urls.advertiseClient().stream())
+                    .map(SocketUrl::new)
+                    .anyMatch(new SocketUrl(endpoint)::isSameSocket)) {
+                throw new FollowException(endpoint + " is a client URL of this member: " + ITSELF);
+            }
+        }
+    }
+
+    /// Returns the id of the source, of which at least one member has to respond.
+    static long requireOneCluster(StoreSettings store, FollowSettings follow) {
+        Set<Long> ids = new HashSet<>();
+        List<String> problems = new ArrayList<>();
+        for (URI endpoint : follow.endpoints()) {
+            try (var source = new SourceMember(follow, endpoint)) {
+                ids.add(require(source, store).getClusterId());
+            } catch (StatusRuntimeException failure) {
+                problems.add(endpoint + ": " + FollowException.describe(failure));
+            }
+        }
+        if (ids.isEmpty()) {
+            throw new FollowException(
+                    "cannot reach the source, check its URLs and the certificates: "
+                            + String.join("; ", problems));
+        }
+        if (ids.size() > 1) {
+            throw new FollowException("the URLs belong to different clusters");
+        }
+        return ids.iterator().next();
+    }
+
+    /// Returns the header of a linearizable read.
+    static ResponseHeader require(SourceMember source, StoreSettings store) {
+        try {
+            // Only root may list users. The first call also pays for loading gRPC and for TLS.
+            source.call(
+                    AuthGrpc.getUserListMethod(),
+                    AuthUserListRequest.getDefaultInstance(),
+                    Replica.TIMEOUT);
+        } catch (StatusRuntimeException refused) {
+            if (SourceMember.isTransient(refused)) {
+                throw refused;
+            }
+            throw new FollowException(
+                    "the source refuses the credentials (%s); --follow-user or --follow-cert has to name a user with the role root"
+                            .formatted(FollowException.describe(refused)));
+        }
+        StatusResponse status = source.status();
+        requireVersion(status.getVersion());
+        // Single members with the default peer URL have equal ids, even on different machines.
+        if (status.getHeader().getClusterId() == store.cluster().clusterId()
+                && store.cluster().members().size() > 1) {
+            throw new FollowException("the source has the id of this cluster: " + ITSELF);
+        }
+        return source.header();
+    }
+
+    static void requireVersion(String version) {
+        if (!version.matches("3\\.[5-7]\\..*")) {
+            throw new FollowException(
+                    "the source is etcd " + version + ", but only 3.5 to 3.7 can be followed");
+        }
+    }
+
+    static void requireOther(FollowStatus source, FollowState own) {
+        if (own.isFollower() && source.getFence() == own.fence().id()) {
+            throw new FollowException(ITSELF);
+        }
+    }
+
+    /// A cluster that never was a follower has to be empty, unless its successor has fenced it.
+    static void requireNoOwnData(Replica replica) {
+        Applier state = replica.parts.state();
+        try (ReadView view = state.open();
+                Cursor leases = view.rows().cursor(Table.LEASES, Bytes.EMPTY, null)) {
+            boolean hasData =
+                    view.revision() > 1 || leases.next() || !state.auth().equals(AuthState.FRESH);
+            if (hasData
+                    && !replica.isFenced()
+                    && state.follow().state().phase() == FollowState.Phase.NONE) {
+                throw otherData(replica.parts.settings().member().dataDirectory());
+            }
+        }
+    }
+
+    private static FollowException otherData(Path directory) {
+        return new FollowException(
+                directory + " holds other data; a follower needs an empty data directory");
+    }
+
+    static FollowException otherSource(FollowState state) {
+        return new FollowException(
+                "the data directory holds a copy of another cluster, at %s; a new source needs an empty data directory"
+                        .formatted(String.join(",", state.source().endpoints())));
+    }
+}

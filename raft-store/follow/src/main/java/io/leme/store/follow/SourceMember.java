@@ -1,0 +1,229 @@
+package io.leme.store.follow;
+
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import io.leme.store.command.Alarm;
+import io.leme.store.command.Fence;
+import io.leme.store.config.FollowSettings;
+import io.leme.store.error.StoreError;
+import io.leme.store.rpc.MemberConnection;
+import io.leme.store.rpc.SnapshotDownload;
+import io.leme.wire.follow.FollowGrpc;
+import io.leme.wire.follow.FollowStatus;
+import io.leme.wire.follow.FollowStatusRequest;
+import io.leme.wire.rpc.AlarmRequest;
+import io.leme.wire.rpc.AlarmType;
+import io.leme.wire.rpc.AuthGrpc;
+import io.leme.wire.rpc.AuthStatusRequest;
+import io.leme.wire.rpc.AuthStatusResponse;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.StatusRequest;
+import io.leme.wire.rpc.StatusResponse;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/// Blocking calls to one member of the source, which fail with [StatusRuntimeException].
+/// Thread-safe.
+final class SourceMember implements AutoCloseable {
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int MAX_RESPONSE_BYTES = 64 << 20;
+    private static final int READ_ATTEMPTS = 10;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
+    private static final RangeRequest ONE_KEY =
+            RangeRequest.newBuilder()
+                    .setKey(ByteString.copyFromUtf8("\0"))
+                    .setCountOnly(true)
+                    .build();
+
+    private final URI endpoint;
+    private final MemberConnection connection;
+    private final AtomicLong logins = new AtomicLong();
+
+    /// Connects with the first call.
+    SourceMember(FollowSettings settings, URI endpoint) {
+        this.endpoint = endpoint;
+        try {
+            connection =
+                    new MemberConnection(
+                            new SnapshotDownload.Member(
+                                    endpoint,
+                                    settings.authority(),
+                                    settings.certificate(),
+                                    settings.login()));
+        } catch (IOException unusable) {
+            throw new FollowException(String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    URI endpoint() {
+        return endpoint;
+    }
+
+    /// With the token of the last call.
+    Channel channel() {
+        return connection.channel();
+    }
+
+    /// Sends the request again only if the source has refused the token, before it did anything.
+    <Q, A> A call(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+        if (logins.get() == 0) {
+            logIn(0);
+        }
+        long login = logins.get();
+        try {
+            return send(method, request, timeout);
+        } catch (StatusRuntimeException refused) {
+            if (!needsLogin(refused)) {
+                throw refused;
+            }
+            logIn(login);
+            return send(method, request, timeout);
+        }
+    }
+
+    private <Q, A> A send(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
+        CallOptions options =
+                CallOptions.DEFAULT
+                        .withDeadlineAfter(timeout)
+                        .withMaxInboundMessageSize(MAX_RESPONSE_BYTES);
+        return ClientCalls.blockingUnaryCall(channel(), method, options, request);
+    }
+
+    private synchronized void logIn(long outdated) {
+        if (logins.get() == outdated) {
+            connection.logIn();
+            logins.incrementAndGet();
+        }
+    }
+
+    /// For a call that may be repeated, which it is if the source was electing a leader.
+    <Q, A> A read(MethodDescriptor<Q, A> method, Q request) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return call(method, request, TIMEOUT);
+            } catch (StatusRuntimeException failure) {
+                if (attempt == READ_ATTEMPTS || !isTransient(failure) || !isResponse(failure)) {
+                    throw failure;
+                }
+                Waits.pause(RETRY_PAUSE);
+            }
+        }
+    }
+
+    /// Of a linearizable read, after which this member has applied all earlier writes.
+    ResponseHeader header() {
+        return read(KVGrpc.getRangeMethod(), ONE_KEY).getHeader();
+    }
+
+    boolean isCompacted(long revision) {
+        try {
+            read(
+                    KVGrpc.getRangeMethod(),
+                    ONE_KEY.toBuilder().setSerializable(true).setRevision(revision).build());
+            return false;
+        } catch (StatusRuntimeException refused) {
+            if (is(refused, StoreError.COMPACTED)) {
+                return true;
+            }
+            throw refused;
+        }
+    }
+
+    StatusResponse status() {
+        return read(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+    }
+
+    AuthStatusResponse authStatus() {
+        return read(AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
+    }
+
+    /// The default instance for an etcd.
+    FollowStatus followStatus() {
+        try {
+            return read(FollowGrpc.getStatusMethod(), FollowStatusRequest.getDefaultInstance());
+        } catch (StatusRuntimeException refused) {
+            if (refused.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return FollowStatus.getDefaultInstance();
+            }
+            throw refused;
+        }
+    }
+
+    List<Alarm> alarms() {
+        return read(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
+                .getAlarmsList()
+                .stream()
+                .map(alarm ->
+                        new Alarm(
+                                alarm.getMemberID(),
+                                alarm.getAlarm() == AlarmType.NOSPACE
+                                        ? Alarm.Kind.NO_SPACE
+                                        : Alarm.Kind.CORRUPT))
+                .toList();
+    }
+
+    void raise(Fence fence) {
+        switchAlarm(fence.id(), AlarmRequest.AlarmAction.ACTIVATE);
+    }
+
+    /// Removes the fences of all attempts up to `aborted`.
+    void remove(Fence aborted) {
+        alarms().stream()
+                .filter(aborted::covers)
+                .forEach(alarm -> switchAlarm(alarm.member(), AlarmRequest.AlarmAction.DEACTIVATE));
+    }
+
+    private void switchAlarm(long id, AlarmRequest.AlarmAction action) {
+        read(
+                MaintenanceGrpc.getAlarmMethod(),
+                AlarmRequest.newBuilder()
+                        .setAction(action)
+                        .setMemberID(id)
+                        .setAlarm(AlarmType.CORRUPT)
+                        .build());
+    }
+
+    static boolean is(StatusRuntimeException failure, StoreError... errors) {
+        return Stream.of(errors)
+                .anyMatch(error -> error.text().equals(failure.getStatus().getDescription()));
+    }
+
+    static boolean needsLogin(StatusRuntimeException refused) {
+        return is(
+                refused,
+                StoreError.INVALID_AUTH_TOKEN,
+                StoreError.AUTH_OLD_REVISION,
+                StoreError.USER_EMPTY);
+    }
+
+    /// False for a failure of the connection, or a timeout on this side.
+    static boolean isResponse(StatusRuntimeException failure) {
+        return !isTransient(failure)
+                || String.valueOf(failure.getStatus().getDescription()).startsWith("etcdserver: ");
+    }
+
+    static boolean isTransient(StatusRuntimeException failure) {
+        return switch (failure.getStatus().getCode()) {
+            case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL -> true;
+            default -> failure.getCause() != null;
+        };
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

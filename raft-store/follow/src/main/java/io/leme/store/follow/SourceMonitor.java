@@ -1,0 +1,162 @@
+package io.leme.store.follow;
+
+import io.grpc.StatusRuntimeException;
+import io.leme.store.command.FollowState;
+import io.leme.store.command.FollowState.Phase;
+import io.leme.store.error.StoreErrorException;
+import io.leme.wire.rpc.ResponseHeader;
+import java.net.URI;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps each member connected to a member of the source that responds, and measures the lag once a
+/// second. It also removes the fences of aborted promotions, which may arrive at the source late.
+final class SourceMonitor implements Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceMonitor.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final Replica replica;
+    private final Executor threads;
+    private final AtomicReference<@Nullable SourceMember> healthy = new AtomicReference<>();
+    private volatile long sourceRevision;
+    private volatile Duration lastLag = Duration.ZERO;
+
+    /// The start of the measurement that is under way, if there is one.
+    private volatile OptionalLong measuredNanos = OptionalLong.empty();
+
+    /// The revision that ends that measurement; 0 until the source has told it.
+    private long awaited;
+
+    SourceMonitor(Replica replica, Executor threads) {
+        this.replica = replica;
+        this.threads = threads;
+    }
+
+    @Nullable SourceMember member() {
+        return healthy.get();
+    }
+
+    /// Makes the monitor try the next member.
+    void failed(SourceMember member) {
+        if (healthy.compareAndSet(member, null)) {
+            replica.changes.signal();
+        }
+    }
+
+    long sourceRevision() {
+        return sourceRevision;
+    }
+
+    double lagSeconds() {
+        Duration waiting = replica.since(measuredNanos.orElseGet(replica::nanos));
+        return isNeeded() ? Math.max(lastLag.toNanos(), waiting.toNanos()) / 1e9 : 0;
+    }
+
+    private boolean isNeeded() {
+        return replica.state().phase() != Phase.PROMOTED;
+    }
+
+    @Override
+    public void run() {
+        while (!Thread.currentThread().isInterrupted()) {
+            if (replica.changes.until(this::isNeeded, Duration.ofHours(1))) {
+                FollowState before = replica.state();
+                replica.settings.endpoints().forEach(this::use);
+                replica.changes.until(() -> !replica.state().equals(before), INTERVAL.dividedBy(4));
+            }
+        }
+    }
+
+    private void use(URI endpoint) {
+        if (!isNeeded()) {
+            return;
+        }
+        beginMeasurement();
+        try {
+            watchOver(new SourceMember(replica.settings, endpoint));
+        } catch (StatusRuntimeException | FollowException | StoreErrorException failure) {
+            LOG.debug("{}: {}", endpoint, FollowException.describe(failure));
+            if (failure instanceof StatusRuntimeException refused
+                    && !SourceMember.isTransient(refused)) {
+                // Checking a wrong password is costly for the source.
+                Waits.pause(Replica.TIMEOUT);
+            }
+        }
+        awaited = 0;
+        if (!isNeeded()) {
+            measuredNanos = OptionalLong.empty();
+        }
+    }
+
+    private void watchOver(SourceMember source) {
+        boolean used = false;
+        try {
+            while (isNeeded() && (!used || source.equals(member()))) {
+                beginMeasurement();
+                Replica.Applied before = replica.applied();
+                ResponseHeader header = source.header();
+                sourceRevision = header.getRevision();
+                if (!CallRouter.continues(before, header)) {
+                    return;
+                }
+                if (!used) {
+                    used = true;
+                    healthy.set(source);
+                    replica.changes.signal();
+                }
+                FollowState state = before.state();
+                measure(state);
+                removeFences(source, state);
+                replica.changes.until(
+                        () -> !source.equals(member()) || !replica.state().equals(state), INTERVAL);
+            }
+        } finally {
+            healthy.set(null);
+            close(source, used);
+        }
+    }
+
+    private void beginMeasurement() {
+        measuredNanos = OptionalLong.of(measuredNanos.orElseGet(replica::nanos));
+    }
+
+    private void measure(FollowState state) {
+        awaited = awaited == 0 ? sourceRevision : awaited;
+        if (replica.awaitRevision(state, awaited, INTERVAL.dividedBy(2))) {
+            lastLag = replica.since(measuredNanos.orElseThrow());
+            measuredNanos = OptionalLong.empty();
+            awaited = 0;
+        }
+    }
+
+    /// Safe even if `state` is outdated, because an attempt that has ended never begins again.
+    private static void removeFences(SourceMember source, FollowState state) {
+        if (state.phase() == Phase.FOLLOWING
+                && !state.fence().isInitial()
+                && source.status().getErrorsCount() > 0) {
+            source.remove(state.fence());
+        }
+    }
+
+    /// Writes that are in flight still get their responses.
+    private void close(SourceMember source, boolean used) {
+        if (!used || Thread.currentThread().isInterrupted()) {
+            source.close();
+            return;
+        }
+        var _ =
+                CompletableFuture.runAsync(
+                        () -> {
+                            try (source) {
+                                Waits.pause(Replica.TIMEOUT);
+                            }
+                        },
+                        threads);
+    }
+}

@@ -1,0 +1,156 @@
+package io.leme.store.follow;
+
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.leme.store.auth.AuthTable;
+import io.leme.store.command.FollowChange;
+import io.leme.store.command.GrantLease;
+import io.leme.store.command.KeyVersion;
+import io.leme.store.config.FollowSettings;
+import io.leme.store.offline.SnapshotFile;
+import io.leme.store.offline.etcd.EtcdContent;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.SnapshotRequest;
+import io.leme.wire.rpc.SnapshotResponse;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.foreign.Arena;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A verified snapshot of the source in a temporary file. Used by one thread.
+final class SourceSnapshot implements AutoCloseable {
+    /// Temporary files leave this much to the log and the state.
+    static final long SPARE_DISK_BYTES = 128L << 20;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SourceSnapshot.class);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
+
+    /// Long, because a Leme reads its whole state before it sends the first byte.
+    private static final long FIRST_BYTE_SECONDS = 600;
+
+    private static final long SILENCE_SECONDS = 30;
+
+    private final Replica replica;
+    private final Path file;
+    private final Arena arena;
+    private long reportedNanos;
+
+    SourceSnapshot(Replica replica) throws IOException {
+        this.replica = replica;
+        this.file = Files.createTempFile(replica.directory(), "snapshot", ".db");
+        this.arena = Arena.ofConfined();
+        this.reportedNanos = replica.nanos();
+    }
+
+    /// The result is valid until this is closed.
+    EtcdContent download(SourceMember source) throws IOException {
+        var call =
+                MaintenanceGrpc.newBlockingV2Stub(source.channel())
+                        .snapshot(SnapshotRequest.getDefaultInstance());
+        try (OutputStream out = Files.newOutputStream(file)) {
+            SnapshotResponse piece = call.read(FIRST_BYTE_SECONDS, TimeUnit.SECONDS);
+            if (piece != null
+                    && piece.getRemainingBytes() + SPARE_DISK_BYTES
+                            > file.toFile().getUsableSpace()) {
+                throw new FollowException(
+                        "the disk has no room for a snapshot of %d MiB"
+                                .formatted(piece.getRemainingBytes() >> 20));
+            }
+            for (; piece != null; piece = call.read(SILENCE_SECONDS, TimeUnit.SECONDS)) {
+                piece.getBlob().writeTo(out);
+                report(
+                        "downloading a snapshot of the source, {} MiB left",
+                        piece.getRemainingBytes());
+            }
+        } catch (InterruptedException _) {
+            throw Waits.stopped();
+        } catch (TimeoutException _) {
+            throw Status.DEADLINE_EXCEEDED.asRuntimeException();
+        } catch (StatusException failure) {
+            throw failure.getStatus().asRuntimeException();
+        } finally {
+            call.cancel("the download has ended", null);
+        }
+        return EtcdContent.of(new SnapshotFile(file), arena);
+    }
+
+    /// Sends `content` through the log of a cluster that is importing. The users come first, so
+    /// that no key is ever without their protection.
+    void replicate(EtcdContent content, long session) throws IOException {
+        var pipeline = new Pipeline(session, content.compactRevision());
+        if (replica.settings.mode() != FollowSettings.Mode.VIEW) {
+            pipeline.send(new FollowChange.Users(AuthTable.encode(content.auth())));
+        }
+        List<GrantLease> leases = new ArrayList<>();
+        content.forEachLease(lease -> leases.add(new GrantLease(lease.id(), lease.ttlSeconds())));
+        MetadataPoller.commands(leases, List.of()).forEach(pipeline::send);
+        pipeline.finish(content.forEachVersion(pipeline::add));
+    }
+
+    /// Fills the next command while one is being replicated. With two in flight, the log could
+    /// order them differently.
+    private final class Pipeline {
+        private final long session;
+        private final long compactRevision;
+        private final List<KeyVersion> rows = new ArrayList<>();
+        private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(true);
+        private long bytes;
+        private long totalBytes;
+
+        Pipeline(long session, long compactRevision) {
+            this.session = session;
+            this.compactRevision = compactRevision;
+        }
+
+        void add(KeyVersion row) {
+            long rowBytes = EventBatcher.bytesOf(row);
+            if (rows.size() == EventBatcher.MAX_EVENTS
+                    || (bytes > 0 && bytes + rowBytes > EventBatcher.MAX_BYTES)) {
+                flush();
+            }
+            rows.add(row);
+            bytes += rowBytes;
+        }
+
+        void finish(EtcdContent.End end) {
+            flush();
+            send(new FollowChange.SnapshotEnd(end.revision(), compactRevision, end.bumpRevision()));
+            Waits.result(inFlight);
+        }
+
+        private void flush() {
+            send(new FollowChange.SnapshotRows(compactRevision, rows));
+            totalBytes += bytes;
+            rows.clear();
+            bytes = 0;
+            report("importing the snapshot of the source, {} MiB of keys so far", totalBytes);
+        }
+
+        void send(FollowChange.Content content) {
+            Waits.result(inFlight);
+            inFlight = replica.copy(session, content);
+        }
+    }
+
+    private void report(String format, long bytes) {
+        if (replica.since(reportedNanos).compareTo(REPORT_INTERVAL) > 0) {
+            reportedNanos = replica.nanos();
+            LOG.info(format, bytes >> 20);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        arena.close();
+        Files.deleteIfExists(file);
+    }
+}
