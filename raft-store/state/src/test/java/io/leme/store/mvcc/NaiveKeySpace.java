@@ -8,6 +8,7 @@ import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
@@ -82,7 +83,7 @@ final class NaiveKeySpace {
                     case Login login -> throw new UnsupportedOperationException();
                     case RaiseFormat raise -> new Result.Done(revision());
                     case BeginTimeline begin -> new Result.Done(revision());
-                    case SetTimeBack back -> new Result.Done(revision());
+                    case SetTimeBack _, FollowChange _ -> new Result.Done(revision());
                     case MemberChange change -> throw new UnsupportedOperationException();
                 };
         if (!changes.isEmpty()) {
