@@ -31,6 +31,10 @@ public record Fence(long id) {
         return new Alarm(id, Alarm.Kind.CORRUPT);
     }
 
+    public boolean isOfOtherFollower(Alarm alarm) {
+        return isFence(alarm) && (alarm.member() ^ id) > ATTEMPT_MASK;
+    }
+
     /// Whether `alarm` is this fence, or that of an earlier attempt of the same follower.
     public boolean covers(Alarm alarm) {
         return isFence(alarm) && alarm.member() >= (id & ~ATTEMPT_MASK) && alarm.member() <= id;

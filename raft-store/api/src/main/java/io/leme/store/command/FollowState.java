@@ -42,6 +42,10 @@ public record FollowState(
             return new Source(newEndpoints, newClusterId, promotions, bumpRevision);
         }
 
+        public Source withPromotions(long count) {
+            return new Source(endpoints, clusterId, count, bumpRevision);
+        }
+
         public Source withBumpRevision(long revision) {
             return new Source(endpoints, clusterId, promotions, revision);
         }
@@ -50,6 +54,11 @@ public record FollowState(
     /// Whether keys, leases and users change only as those of the source do.
     public boolean isFollower() {
         return phase != Phase.NONE && phase != Phase.PROMOTED;
+    }
+
+    /// Whether the cluster has a copy whose history the source continues, as far as is known.
+    public boolean isCurrentCopy() {
+        return isFollower() && phase != Phase.IMPORTING && source.clusterId != 0;
     }
 
     public long promotions() {

@@ -47,7 +47,9 @@ public record FollowSettings(
                             "--follow-forward-writes",
                             "--follow-cacert",
                             "--follow-cert",
-                            "--follow-user")
+                            "--follow-key",
+                            "--follow-user",
+                            "--follow-password")
                     .forEach(flag -> values.warnNoEffect(flag, "there is no --follow"));
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.leme.store.auth.AuthState;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
@@ -34,7 +35,12 @@ import org.jspecify.annotations.Nullable;
 /// promoted, so that this member has to serve the call, and throw [StoreErrorException] or the
 /// source's [StatusRuntimeException].
 final class CallRouter implements AutoCloseable {
-    private static final int MAX_CALLS = 10_000;
+    /// About what a waiting call takes besides its request.
+    private static final int CALL_BYTES = 8 << 10;
+
+    /// The longest time for which a source is assumed to still have no users.
+    private static final Duration USERS_INTERVAL = Duration.ofSeconds(1);
+
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
     /// Short, because a fenced etcd never answers the renewal of an expired lease.
@@ -43,23 +49,27 @@ final class CallRouter implements AutoCloseable {
     private final Replica replica;
     private final SourceMonitor monitor;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Semaphore calls = new Semaphore(MAX_CALLS);
+    private final Semaphore memory = new Semaphore((int) StoreBudget.ofHeap().requestBytes());
     private final SharedBarrier revision;
     private final SharedBarrier users;
+    private volatile long usersNanos;
 
     CallRouter(Replica replica, SourceMonitor monitor) {
         this.replica = replica;
         this.monitor = monitor;
+        this.usersNanos = replica.nanos() - USERS_INTERVAL.toNanos();
         this.revision =
                 new SharedBarrier(() -> read(SourceMember::header, header -> header), threads);
         this.users = new SharedBarrier(this::catchUpWithUsers, threads);
     }
 
-    <T> CompletableFuture<T> submit(Supplier<T> call) {
-        if (!calls.tryAcquire()) {
+    <T> CompletableFuture<T> submit(int requestBytes, Supplier<T> call) {
+        int bytes = CALL_BYTES + requestBytes;
+        if (!memory.tryAcquire(bytes)) {
             return StoreError.TOO_MANY_REQUESTS.failedFuture();
         }
-        return CompletableFuture.supplyAsync(call, threads).whenComplete((_, _) -> calls.release());
+        return CompletableFuture.supplyAsync(call, threads)
+                .whenComplete((_, _) -> memory.release(bytes));
     }
 
     /// Completes when this member has all that the source had at the call.
@@ -72,13 +82,26 @@ final class CallRouter implements AutoCloseable {
         Waits.result(users.await());
     }
 
+    /// Asking costs etcd a log entry, so a source without users is asked only once a second, and
+    /// not at all by a follower without credentials, which it would refuse by itself.
+    void awaitUsersIfAny() {
+        if (replica.parts.state().auth().hasUsers()
+                || replica.settings.login().isPresent()
+                || (replica.settings.certificate().isPresent()
+                        && replica.since(usersNanos).compareTo(USERS_INTERVAL) >= 0)) {
+            awaitUsers();
+        }
+    }
+
     private void catchUpWithUsers() {
+        long startNanos = replica.nanos();
         Optional<AuthStatusResponse> status =
                 read(SourceMember::authStatus, AuthStatusResponse::getHeader);
         if (status.isPresent()
                 && !replica.entries.until(() -> hasUsers(status.get()), Replica.TIMEOUT)) {
             throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);
         }
+        usersNanos = startNanos;
     }
 
     /// Enabling authentication is the one change that keeps the auth revision.
@@ -120,7 +143,7 @@ final class CallRouter implements AutoCloseable {
             try {
                 return Optional.of(call.apply(source, replica.applied()));
             } catch (StatusRuntimeException failure) {
-                if (failure.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
+                if (failure.getStatus().getCode() == Status.Code.UNAVAILABLE) {
                     monitor.failed(source);
                 }
                 Waits.pause(RETRY_PAUSE);
@@ -180,7 +203,7 @@ final class CallRouter implements AutoCloseable {
                 requireWritable();
             }
             Duration left = Replica.TIMEOUT.minus(replica.since(startNanos));
-            if (left.isNegative() || state.source().clusterId() == 0) {
+            if (left.isNegative() || !state.isCurrentCopy()) {
                 throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);
             }
             SourceMember source = monitor.member();

@@ -7,7 +7,6 @@ import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
 import io.leme.store.command.SwitchAlarm;
-import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import java.io.IOException;
@@ -25,10 +24,6 @@ final class EventCopier {
     private static final Logger LOG = LoggerFactory.getLogger(EventCopier.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /// How long events wait for the comparison after a reconnection. That of a large store ends in
-    /// the background, because clients of the follower wait too.
-    private static final Duration HASH_WAIT = Duration.ofSeconds(2);
-
     /// How long the watch may lack a revision that the source has, or a hash may block the source.
     private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
@@ -38,6 +33,7 @@ final class EventCopier {
     private final long session;
     private final LeaderLoop loop;
     private final KeyComparison comparison;
+    private final MetadataPoller metadata;
     private final ExecutorService threads =
             Executors.newCachedThreadPool(
                     Thread.ofPlatform().daemon().name("follow-session").factory());
@@ -56,34 +52,28 @@ final class EventCopier {
         this.session = session;
         this.loop = loop;
         this.comparison = new KeyComparison(replica, source);
+        this.metadata = new MetadataPoller(replica, source, session);
         this.activeNanos = replica.nanos();
     }
 
-    /// @param verified runs when the hashes have shown that the source has the same history
-    void resume(Runnable verified) throws IOException {
-        long revision = replica.revision();
-        run(
-                () -> {
-                    compareHashes(revision);
-                    verified.run();
-                },
-                HASH_WAIT);
+    /// Checks a source that may have been replaced since the last session, before any event is
+    /// copied. A large one is hashed only at the usual interval.
+    void verify() {
+        comparison.compareLatestEvents();
+        if (comparison.isQuick() && replica.parts.state().isComplete()) {
+            compareHashes(replica.revision());
+        }
+        // No new key may arrive under old permissions.
+        metadata.copyUsers();
     }
 
-    void afterSnapshot() throws IOException {
-        run(this::compareOrAlarm, Duration.ZERO);
-    }
-
-    private void run(Runnable firstComparison, Duration wait) throws IOException {
+    /// Returns when this member no longer leads a follower.
+    void run() throws IOException {
+        LOG.info("following {} from revision {}", source.endpoint(), replica.revision());
+        loop.following();
         try {
-            CompletableFuture<?> compared = start(firstComparison);
-            if (Waits.endsWithin(compared, wait)) {
-                Waits.result(compared);
-            }
-            LOG.info("following {} from revision {}", source.endpoint(), replica.revision());
-            loop.following();
-            var _ = compared.thenCompose(_ -> start(this::compareRegularly));
-            var _ = start(this::poll);
+            start(this::compareRegularly);
+            start(this::poll);
             copyEvents();
         } catch (CancellationException ended) {
             LOG.debug("the session has ended");
@@ -92,17 +82,19 @@ final class EventCopier {
         }
     }
 
-    private CompletableFuture<?> start(Runnable task) {
-        return CompletableFuture.runAsync(task, threads)
-                .whenComplete((_, failure) -> {
-                    if (failure != null) {
-                        Throwable cause = StoreErrorException.causeOf(failure);
-                        responses.end(
-                                cause instanceof RuntimeException known
-                                        ? known
-                                        : new IllegalStateException(cause));
-                    }
-                });
+    private void start(Runnable task) {
+        var _ =
+                CompletableFuture.runAsync(task, threads)
+                        .whenComplete((_, failure) -> {
+                            Throwable cause =
+                                    failure == null
+                                            ? new CancellationException()
+                                            : StoreErrorException.causeOf(failure);
+                            responses.end(
+                                    cause instanceof RuntimeException known
+                                            ? known
+                                            : new IllegalStateException(cause));
+                        });
     }
 
     private void copyEvents() throws IOException {
@@ -133,19 +125,18 @@ final class EventCopier {
     }
 
     private void poll() {
-        var metadata = new MetadataPoller(replica, source, session);
+
         while (isCurrent()) {
             FollowState state = replica.state();
             if (state.phase() == Phase.PROMOTING && state.session() == session) {
                 new Switchover(replica, source, metadata, threads).run(state);
             } else {
-                pollOnce(metadata);
+                pollOnce();
             }
             replica.changes.until(
                     () -> !isCurrent() || replica.state().phase() == Phase.PROMOTING,
                     POLL_INTERVAL);
         }
-        responses.end(new CancellationException());
     }
 
     private boolean isCurrent() {
@@ -155,15 +146,13 @@ final class EventCopier {
                 && replica.parts.leadership().isLeader();
     }
 
-    private void pollOnce(MetadataPoller metadata) {
+    private void pollOnce() {
         loop.requireNoAlarm();
         try {
             if (source.header().getRevision() <= replica.revision()) {
                 activeNanos = replica.nanos();
             }
-            if (replica.settings.mode() != FollowSettings.Mode.VIEW) {
-                metadata.copyUsers(source.authStatus());
-            }
+            metadata.copyUsers();
             metadata.copyLeases();
             // A compaction would spoil a comparison that is under way.
             if (!hashing) {
@@ -181,32 +170,29 @@ final class EventCopier {
 
     private void compareRegularly() {
         while (true) {
-            Waits.pause(replica.settings.checkInterval());
-            compareOrAlarm();
-        }
-    }
-
-    /// Takes no new snapshot, because the source may be the one that is damaged.
-    private void compareOrAlarm() {
-        try {
-            compareHashes(0);
-        } catch (FollowException.Diverged different) {
-            if (isCurrent()) {
-                LOG.error("{}; raising a CORRUPT alarm", different.getMessage());
-                var alarm = new Alarm(replica.parts.leadership().self(), Alarm.Kind.CORRUPT);
-                Waits.result(replica.parts.proposer().propose(new SwitchAlarm(alarm, true)));
+            Waits.pause(loop.untilComparison());
+            if (replica.entries.until(replica.parts.state()::isComplete, POLL_INTERVAL)) {
+                compareHashes(0);
             }
-            throw new CancellationException();
         }
     }
 
+    /// The alarm holds back the new snapshot, because the source may be the one that is damaged.
     private void compareHashes(long revision) {
         hashing = true;
         try {
             LOG.info(
                     "the keys equal those of the source at revision {}",
                     comparison.compareHashes(revision));
-            loop.comparisons.increment();
+            loop.compared();
+        } catch (FollowException.Diverged different) {
+            if (isCurrent()) {
+                LOG.error("{}; raising a CORRUPT alarm", different.getMessage());
+                var alarm = new Alarm(replica.parts.leadership().self(), Alarm.Kind.CORRUPT);
+                Waits.result(replica.parts.proposer().propose(new SwitchAlarm(alarm, true)));
+                throw different;
+            }
+            throw new StoreErrorException(StoreError.FOLLOW_CONFLICT);
         } finally {
             hashing = false;
         }

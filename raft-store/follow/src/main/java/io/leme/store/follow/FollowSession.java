@@ -7,7 +7,7 @@ import io.leme.store.offline.etcd.EtcdContent;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.rpc.ResponseHeader;
 import java.io.IOException;
-import java.util.List;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,9 +41,7 @@ final class FollowSession {
                         header.getClusterId(),
                         status.getPromotions(),
                         0);
-        if (state.isFollower()
-                && state.phase() != Phase.IMPORTING
-                && state.source().clusterId() != 0) {
+        if (state.isCurrentCopy()) {
             resume(origin);
         } else if (state.isFollower()) {
             requireSameEndpoints();
@@ -51,19 +49,19 @@ final class FollowSession {
                 throw new FollowException(
                         "the source is empty now, so the copy of its former data is kept");
             }
-            importSnapshot(origin);
+            importSnapshot(state, origin);
         } else if (replica.isFenced()) {
             demote(state, origin, status);
         } else if (state.phase() == Phase.NONE) {
             SourceCheck.requireNoOwnData(replica);
             loop.awaitAllMembers();
-            importSnapshot(origin);
+            importSnapshot(state, origin);
         }
     }
 
     private void resume(FollowState.Source origin) throws IOException {
-        FollowState state = replica.update(now -> now.isFollower() ? now.withSession(id) : now);
-        if (!state.isFollower()) {
+        FollowState state = replica.update(now -> now.isCurrentCopy() ? now.withSession(id) : now);
+        if (!state.isCurrentCopy()) {
             return;
         }
         try (var watch = watch(replica.revision() + 1)) {
@@ -71,31 +69,29 @@ final class FollowSession {
                 throw new FollowException.Diverged(
                         "the source has another cluster id, probably after a restore");
             }
-            new KeyComparison(replica, source).compareLatestEvents();
-            new EventCopier(replica, source, watch, id, loop)
-                    .resume(() -> setSource(origin.endpoints(), origin.clusterId()));
+            var copier = new EventCopier(replica, source, watch, id, loop);
+            copier.verify();
+            update(now -> now.withSource(now.source().at(origin.endpoints(), origin.clusterId())));
+            copier.run();
         } catch (FollowException.Diverged diverged) {
             giveUpHistory(diverged);
         }
     }
 
     /// Discards the old copy only when the new snapshot is on this disk.
-    private void importSnapshot(FollowState.Source origin) throws IOException {
+    private void importSnapshot(FollowState from, FollowState.Source origin) throws IOException {
         SourceCheck.requireOneCluster(replica.parts.settings(), replica.settings);
         loop.importing();
         // The watch comes first, so that no compaction can fall between it and the snapshot.
         try (var watch = watch(0)) {
-            FollowState from = replica.current();
-            if (from.phase() == Phase.PROMOTED || from.phase() == Phase.PROMOTING) {
-                return;
-            }
+
             LOG.info("taking a snapshot of {}", source.endpoint());
             try (var snapshot = new SourceSnapshot(replica)) {
                 EtcdContent content = snapshot.download(source);
                 replica.move(from, attach(from, origin).importing());
                 snapshot.replicate(content, id);
             }
-            new EventCopier(replica, source, watch, id, loop).afterSnapshot();
+            new EventCopier(replica, source, watch, id, loop).run();
         } catch (FollowException.Diverged diverged) {
             giveUpHistory(diverged);
         }
@@ -127,19 +123,14 @@ final class FollowSession {
     /// From here on no member passes calls to the source, and the next session takes a snapshot.
     private void giveUpHistory(FollowException.Diverged diverged) {
         requireSameEndpoints();
-        LOG.warn("{}; the copy needs a new snapshot", diverged.getMessage());
-        replica.update(now ->
-                now.session() == id && now.phase() == Phase.PROMOTING
-                        ? now.aborted(FollowException.describe(diverged))
-                        : now);
-        setSource(replica.settings.endpointTexts(), 0);
+        String reason = FollowException.describe(diverged);
+        LOG.warn("{}; the copy needs a new snapshot", reason);
+        update(now -> now.aborted(reason).withSource(now.source().at(now.source().endpoints(), 0)));
     }
 
-    private void setSource(List<String> endpoints, long clusterId) {
-        replica.update(now ->
-                now.session() == id && now.phase() == Phase.FOLLOWING
-                        ? now.withSource(now.source().at(endpoints, clusterId))
-                        : now);
+    /// Changes the state, unless another session has taken over.
+    private void update(UnaryOperator<FollowState> change) {
+        replica.update(now -> now.session() == id && now.isCurrentCopy() ? change.apply(now) : now);
     }
 
     /// A wrong flag must not replace the copy.

@@ -209,7 +209,7 @@ public final class Follower implements AutoCloseable {
     public LeaseOperations.Renewer renewer(LeaseOperations.Renewer own) {
         return lease ->
                 replica.state().isFollower()
-                        ? router.submit(() -> router.renew(lease))
+                        ? router.submit(0, () -> router.renew(lease))
                                 .thenCompose(ttl ->
                                         ttl.map(CompletableFuture::completedFuture)
                                                 .orElseGet(() -> own.renew(lease)))
@@ -268,6 +268,9 @@ public final class Follower implements AutoCloseable {
                 leader.isPresent()
                         ? loop.problemOf(leader.getAsLong())
                         : StoreError.NO_LEADER.failedFuture();
+        if (monitor.isFencedByOther()) {
+            problem = CompletableFuture.completedFuture(SourceMonitor.FENCED_BY_OTHER);
+        }
         return problem.exceptionally(_ -> "this member can't reach a leader")
                 .thenApply(status::setProblem);
     }

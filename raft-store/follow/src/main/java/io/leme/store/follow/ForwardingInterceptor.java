@@ -17,8 +17,13 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
+import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
+import io.leme.store.command.Put;
+import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
+import io.leme.store.command.Transaction;
+import io.leme.store.command.TxnOperation;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -47,6 +52,7 @@ import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnRequest;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +91,9 @@ final class ForwardingInterceptor implements ServerInterceptor {
     private final CallerAuthenticator callers;
     private final ResponseHeaderFactory headers;
     private final RequestChecks checks;
+
+    /// Bounds the memory for responses with many values.
+    private final Semaphore largeResponses = new Semaphore(2, true);
 
     ForwardingInterceptor(
             Replica replica,
@@ -143,6 +152,7 @@ final class ForwardingInterceptor implements ServerInterceptor {
             Context context = Context.current();
             var _ =
                     router.submit(
+                                    ((Message) message).getSerializedSize(),
                                     () -> {
                                         // Forked, so that a client that gives up does not look like
                                         // a failure of the source.
@@ -196,11 +206,31 @@ final class ForwardingInterceptor implements ServerInterceptor {
             return response;
         }
         Command command = commandOf(request);
-        return router.write(
-                method,
-                request,
-                () -> authorize(command),
-                response -> headerOf((Message) response));
+        boolean large = command instanceof TxnOperation operation && mayReturnMany(operation);
+        if (large) {
+            Waits.acquire(largeResponses);
+        }
+        try {
+            return router.write(
+                    method,
+                    request,
+                    () -> authorize(command),
+                    response -> headerOf((Message) response));
+        } finally {
+            largeResponses.release(large ? 1 : 0);
+        }
+    }
+
+    private static boolean mayReturnMany(TxnOperation operation) {
+        return switch (operation) {
+            case Put _ -> false;
+            case DeleteRange delete -> delete.prevKv() && !delete.range().isSingle();
+            case Range range ->
+                    !range.range().isSingle() && !range.countOnly() && range.limit() != 1;
+            case Transaction txn ->
+                    Stream.concat(txn.success().stream(), txn.failure().stream())
+                            .anyMatch(ForwardingInterceptor::mayReturnMany);
+        };
     }
 
     private Command commandOf(Object request) {
@@ -260,11 +290,8 @@ final class ForwardingInterceptor implements ServerInterceptor {
         }
     }
 
-    /// Asking for the auth revision costs etcd a log entry, so a source without users is spared.
     private Caller currentCaller() {
-        if (replica.parts.state().auth().hasUsers() || replica.settings.login().isPresent()) {
-            router.awaitUsers();
-        }
+        router.awaitUsersIfAny();
         return CallerCredentials.caller(callers);
     }
 

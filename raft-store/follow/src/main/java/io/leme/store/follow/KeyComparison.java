@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.HashKvCalculator;
 import io.leme.store.mvcc.revision.Event;
@@ -25,7 +26,12 @@ import java.util.List;
 /// they differ.
 record KeyComparison(Replica replica, SourceMember source) {
     private static final Duration HASH_TIMEOUT = Duration.ofMinutes(10);
-    private static final int ATTEMPTS = 4;
+    private static final long QUICK_BYTES = 32 << 20;
+    private static final ByteString ALL = SourceMember.ALL_KEYS;
+
+    /// So many of etcd's largest values fit into a response.
+    private static final int PAGE_KEYS = 40;
+
     private static final int SAMPLED_REVISIONS = 8;
 
     /// Looks up the last event of each of the latest revisions at the source, which is quick.
@@ -58,10 +64,7 @@ record KeyComparison(Replica replica, SourceMember source) {
                         .setRevision(revision)
                         .setSerializable(true);
         try {
-            List<VersionedKeyValue> found =
-                    source.read(KVGrpc.getRangeMethod(), request.build()).getKvsList().stream()
-                            .map(EtcdContent::convert)
-                            .toList();
+            List<VersionedKeyValue> found = atSource(request.build());
             if (!found.equals(event.kind() == Event.Kind.PUT ? List.of(event.kv()) : List.of())) {
                 throw new FollowException.Diverged(
                         "the source has another revision "
@@ -73,69 +76,88 @@ record KeyComparison(Replica replica, SourceMember source) {
         }
     }
 
-    /// Compares etcd's HashKV, for which both sides read all their keys.
-    ///
-    /// @param revision 0 for the latest one of the source, which is also used if this is compacted
-    /// @return the revision that was compared
-    long compareHashes(long revision) {
-        FollowState state = replica.state();
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            long asked = attempt == 0 ? revision : 0;
-            try {
-                HashKVResponse theirs =
-                        source.call(
-                                MaintenanceGrpc.getHashKVMethod(),
-                                HashKVRequest.newBuilder().setRevision(asked).build(),
-                                HASH_TIMEOUT);
-                long at = asked == 0 ? theirs.getHeader().getRevision() : asked;
-                if (replica.awaitRevision(state, at, HASH_TIMEOUT) && compare(theirs, at, state)) {
-                    return at;
-                }
-            } catch (StatusRuntimeException refused) {
-                requireCompacted(refused);
-            }
-        }
-        throw new FollowException("the source compacts too often for a comparison of the hashes");
+    /// Whether a hash takes so little time that clients can wait for it. etcd blocks the writes of
+    /// a member while it hashes.
+    boolean isQuick() {
+        return source.status().getDbSizeInUse() <= QUICK_BYTES;
     }
 
-    /// A hash depends on the compact revision, so this member hashes as if it had the source's.
+    /// Compares etcd's HashKV, for which both sides read all their keys. A hash depends on the
+    /// compact revision, so this member hashes as if it had the source's.
     ///
-    /// @return false if it has compacted further meanwhile
-    private boolean compare(HashKVResponse theirs, long revision, FollowState state) {
+    /// @param revision 0 for the latest one of the source
+    /// @return the revision that was compared
+    long compareHashes(long revision) {
+        Duration timeout = isQuick() ? Replica.TIMEOUT : HASH_TIMEOUT;
+        FollowState state = replica.state();
+        HashKVResponse theirs;
+        try {
+            theirs =
+                    source.call(
+                            MaintenanceGrpc.getHashKVMethod(),
+                            HashKVRequest.newBuilder().setRevision(revision).build(),
+                            timeout);
+        } catch (StatusRuntimeException refused) {
+            requireCompacted(refused);
+            return compareRanges();
+        }
+        long at = revision == 0 ? theirs.getHeader().getRevision() : revision;
+        if (!replica.awaitRevision(state, at, timeout)) {
+            throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);
+        }
         try (ReadView view = replica.parts.state().open()) {
+            // Without any key, etcd also hashes the compacted rows that it has not removed yet.
             if (theirs.getCompactRevision() < view.compactRevision()
-                    || view.revision() < revision) {
-                return false;
+                    || view.range(RequestConverter.range(page(ALL, at, 1))).count() == 0) {
+                return compareRanges();
             }
             var position =
                     StatePosition.FRESH.withRevisions(view.revision(), theirs.getCompactRevision());
-            int ours =
-                    new HashKvCalculator(view.rows(), position)
-                            .upTo(revision, state.source().bumpRevision());
-            if (ours != theirs.getHash() && !areBothEmpty(view, revision)) {
-                throw new FollowException.Diverged(
-                        "the keys differ from the source's at revision %d: hash %d here, %d there"
-                                .formatted(
-                                        revision,
-                                        Integer.toUnsignedLong(ours),
-                                        Integer.toUnsignedLong(theirs.getHash())));
+            if (theirs.getHash()
+                    != new HashKvCalculator(view.rows(), position)
+                            .upTo(at, state.source().bumpRevision())) {
+                throw different(at);
             }
-            return true;
+            return at;
         }
     }
 
-    /// Without any key, etcd also hashes the compacted rows that it has not removed yet.
-    private boolean areBothEmpty(ReadView view, long revision) {
-        ByteString all = ByteString.copyFromUtf8("\0");
-        RangeRequest count =
-                RangeRequest.newBuilder()
-                        .setKey(all)
-                        .setRangeEnd(all)
-                        .setRevision(revision)
-                        .setCountOnly(true)
-                        .build();
-        return view.range(RequestConverter.range(count)).count() == 0
-                && source.read(KVGrpc.getRangeMethod(), count).getCount() == 0;
+    /// Compares the current keys one by one, where hashes can't be compared. That is so for a
+    /// former source that has compacted further than its successor.
+    private long compareRanges() {
+        try (ReadView view = replica.parts.state().open()) {
+            for (ByteString from = ALL; ; ) {
+                RangeRequest request = page(from, view.revision(), PAGE_KEYS);
+                List<VersionedKeyValue> ours = view.range(RequestConverter.range(request)).kvs();
+                if (!ours.equals(atSource(request))) {
+                    throw different(view.revision());
+                }
+                if (ours.size() < PAGE_KEYS) {
+                    return view.revision();
+                }
+                from = ResponseConverter.byteString(ours.getLast().key().successor());
+            }
+        }
+    }
+
+    private static RangeRequest page(ByteString from, long revision, int keys) {
+        return RangeRequest.newBuilder()
+                .setKey(from)
+                .setRangeEnd(ALL)
+                .setRevision(revision)
+                .setLimit(keys)
+                .build();
+    }
+
+    private List<VersionedKeyValue> atSource(RangeRequest request) {
+        return source.read(KVGrpc.getRangeMethod(), request).getKvsList().stream()
+                .map(EtcdContent::convert)
+                .toList();
+    }
+
+    private static FollowException different(long revision) {
+        return new FollowException.Diverged(
+                "the keys differ from the source's at revision " + revision);
     }
 
     private static void requireCompacted(StatusRuntimeException refused) {

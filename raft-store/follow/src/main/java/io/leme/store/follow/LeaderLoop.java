@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
@@ -38,6 +39,7 @@ final class LeaderLoop implements Runnable {
     /// After an import that keeps failing, because each attempt reads all keys of the source.
     private static final Duration LONGEST_COSTLY_PAUSE = Duration.ofMinutes(1);
 
+    private static final int QUICK_RETRIES = 30;
     private static final Duration REMINDER = Duration.ofMinutes(1);
 
     final LongAdder comparisons = new LongAdder();
@@ -47,6 +49,7 @@ final class LeaderLoop implements Runnable {
     private long loggedNanos;
     private volatile String problem = "";
     private volatile long compactionLimit;
+    private volatile OptionalLong comparedNanos = OptionalLong.empty();
     private boolean needsFragments;
     private int failures;
     private int failedImports;
@@ -90,6 +93,7 @@ final class LeaderLoop implements Runnable {
             requireNoAlarm();
             new FollowSession(replica, source, this).run();
             failures = 0;
+            problem = "";
             return true;
         } catch (IOException | RuntimeException failure) {
             needsFragments =
@@ -102,6 +106,10 @@ final class LeaderLoop implements Runnable {
                 failedImports > imports
                         ? backOff(2 * failedImports, LONGEST_COSTLY_PAUSE)
                         : backOff(failures, LONGEST_PAUSE);
+        if (replica.isFenced() && failures < QUICK_RETRIES) {
+            // Its successor takes over in a moment, and until then this cluster serves stale reads.
+            pause = SHORTEST_PAUSE.multipliedBy(2);
+        }
         FollowState before = replica.state();
         replica.changes.until(() -> !replica.state().equals(before), pause);
         return false;
@@ -168,6 +176,7 @@ final class LeaderLoop implements Runnable {
     /// Counts as a failure until [#following] is called.
     void importing() {
         failedImports++;
+        comparedNanos = OptionalLong.empty();
         problem = "";
         limitCompaction(compactionLimit == Long.MAX_VALUE ? Long.MAX_VALUE : 0);
     }
@@ -176,6 +185,18 @@ final class LeaderLoop implements Runnable {
         failedImports = 0;
         problem = "";
         logged.clear();
+    }
+
+    void compared() {
+        comparedNanos = OptionalLong.of(replica.nanos());
+        comparisons.increment();
+    }
+
+    Duration untilComparison() {
+        OptionalLong last = comparedNanos;
+        return last.isEmpty()
+                ? Duration.ZERO
+                : replica.settings.checkInterval().minus(replica.since(last.getAsLong()));
     }
 
     boolean needsFragments() {

@@ -4,6 +4,7 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
+import io.leme.store.config.FollowSettings;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.ReadView;
 import io.leme.wire.rpc.AuthStatusResponse;
@@ -104,6 +105,12 @@ final class MetadataPoller {
 
     private static <T> List<T> part(List<T> all, long index) {
         return all.stream().skip(index * LEASES_PER_COMMAND).limit(LEASES_PER_COMMAND).toList();
+    }
+
+    void copyUsers() {
+        if (replica.settings.mode() != FollowSettings.Mode.VIEW) {
+            copyUsers(source.authStatus());
+        }
     }
 
     /// Takes a snapshot after a change, because no other call returns the hashes of passwords.

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLException;
 
 /// Plans, begins and aborts a promotion on the member that an operator has called. The leader does
 /// the rest ([Switchover]), so nothing depends on the caller once it has begun. Throws
@@ -49,7 +50,7 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
             }
             case PROMOTE -> {
                 if (forced) {
-                    force(request.getRevisionBump());
+                    force(request.getRevisionBump(), new Fence(request.getFence()));
                 } else {
                     promote(new Fence(request.getFence()));
                 }
@@ -83,20 +84,25 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
 
     /// A member of the source, when this one has caught up with it.
     private SourceMember source() {
-        router.awaitUsers();
+        catchUp();
         return router.repeat((source, _) -> source)
                 .orElseThrow(() -> new StoreErrorException(StoreError.FOLLOW_CONFLICT));
+    }
+
+    private void catchUp() {
+        if (monitor.isFencedByOther()) {
+            throw new FollowException(SourceMonitor.FENCED_BY_OTHER);
+        }
+        router.awaitUsers();
     }
 
     private void promote(Fence planned) {
         if (replica.state().phase() == Phase.FOLLOWING) {
             // Writes must not wait for a backlog, nor for a source that has gone since the plan.
-            router.awaitUsers();
+            catchUp();
         }
         replica.update(now ->
-                now.phase() == Phase.FOLLOWING
-                                && now.fence().equals(planned)
-                                && now.source().clusterId() != 0
+                now.phase() == Phase.FOLLOWING && now.fence().equals(planned) && now.isCurrentCopy()
                         ? now.promoting()
                         : now);
         replica.changes.until(
@@ -107,17 +113,21 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         FollowState state =
                 replica.update(
                         now -> isPromotable(now) ? now.aborted("aborted by an operator") : now);
-        if (state.phase() == Phase.FOLLOWING) {
-            try {
-                router.repeat((source, _) -> {
-                    source.remove(state.fence());
-                    return true;
-                });
-            } catch (StoreErrorException unreachable) {
-                throw new FollowException(
-                        "the promotion is aborted, but the source may stay fenced until the follower reaches it again");
+        if (!state.isFollower()) {
+            return;
+        }
+        List<String> problems = new ArrayList<>();
+        for (URI endpoint : replica.settings.endpoints()) {
+            try (var source = new SourceMember(replica.settings, endpoint)) {
+                source.remove(state.fence());
+                return;
+            } catch (StatusRuntimeException failure) {
+                problems.add(FollowException.describe(failure));
             }
         }
+        throw new FollowException(
+                "the promotion is aborted, but the source may stay fenced until the follower reaches it again: "
+                        + String.join("; ", problems));
     }
 
     private List<String> planForced() {
@@ -152,7 +162,7 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         return warnings;
     }
 
-    private void force(long bump) {
+    private void force(long bump, Fence planned) {
         if (replica.state().isFollower()) {
             requireLostSource();
         }
@@ -161,7 +171,7 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
             throw new FollowException("the revision can't be bumped by " + bump);
         }
         replica.update(now ->
-                isPromotable(now)
+                isPromotable(now) && now.fence().equals(planned)
                         ? now.forced(highest + bump, "forced after revision " + replica.revision())
                         : now);
     }
@@ -175,7 +185,8 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
             try (var source = new SourceMember(replica.settings, endpoint)) {
                 source.header();
             } catch (StatusRuntimeException failure) {
-                if (SourceMember.isTransient(failure)) {
+                if (SourceMember.isTransient(failure)
+                        && !(failure.getCause() instanceof SSLException)) {
                     continue;
                 }
             }

@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -26,7 +27,7 @@ import javax.net.ssl.TrustManager;
 /// Looks for clients that still use the source, in the metrics of its members. etcd does not tell
 /// its connections, so only clients with a watch or a keep-alive stream are found.
 record SourceClients(FollowSettings settings) {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Replica.TIMEOUT;
     private static final Pattern CALLS =
             Pattern.compile(
                     "grpc_server_(started|handled)_total\\{.*grpc_method=\"(?:Watch|LeaseKeepAlive)\".*} (\\S+)");
@@ -45,16 +46,19 @@ record SourceClients(FollowSettings settings) {
         long streams = -1;
         for (URI url : urls) {
             try {
-                streams += streamsAt(url);
+                // The lower of two counts, because each forwarded renewal is a stream for a moment.
+                long first = streamsAt(url);
+                streams += first > 0 ? Math.min(first, streamsAt(url)) : 0;
             } catch (IOException
                     | GeneralSecurityException
                     | IllegalArgumentException
                     | ExecutionException
-                    | TimeoutException _) {
+                    | TimeoutException failure) {
                 warnings.add(
                         "cannot read "
                                 + url
-                                + "/metrics, so clients of that member are not counted");
+                                + "/metrics, so clients of that member are not counted: "
+                                + Objects.requireNonNullElse(failure.getCause(), failure));
             }
         }
         if (streams > 0) {

@@ -39,14 +39,14 @@ import java.util.stream.Stream;
 final class SourceMember implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(3);
 
+    /// As both ends of a range.
+    static final ByteString ALL_KEYS = ByteString.copyFromUtf8("\0");
+
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
     private static final int READ_ATTEMPTS = 10;
     private static final Duration RETRY_PAUSE = Duration.ofMillis(100);
     private static final RangeRequest ONE_KEY =
-            RangeRequest.newBuilder()
-                    .setKey(ByteString.copyFromUtf8("\0"))
-                    .setCountOnly(true)
-                    .build();
+            RangeRequest.newBuilder().setKey(ALL_KEYS).setCountOnly(true).build();
 
     private final URI endpoint;
     private final MemberConnection connection;
@@ -218,6 +218,9 @@ final class SourceMember implements AutoCloseable {
     static boolean isTransient(StatusRuntimeException failure) {
         return switch (failure.getStatus().getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, INTERNAL -> true;
+            // The source may have done what was asked, but its response was too large.
+            case RESOURCE_EXHAUSTED ->
+                    String.valueOf(failure.getMessage()).contains("gRPC message exceeds");
             default -> failure.getCause() != null;
         };
     }

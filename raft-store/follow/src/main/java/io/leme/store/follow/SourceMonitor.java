@@ -1,12 +1,14 @@
 package io.leme.store.follow;
 
 import io.grpc.StatusRuntimeException;
+import io.leme.store.command.Alarm;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
 import io.leme.store.error.StoreErrorException;
 import io.leme.wire.rpc.ResponseHeader;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,6 +20,8 @@ import org.slf4j.LoggerFactory;
 /// Keeps each member connected to a member of the source that responds, and measures the lag once a
 /// second. It also removes the fences of aborted promotions, which may arrive at the source late.
 final class SourceMonitor implements Runnable {
+    static final String FENCED_BY_OTHER = "another follower has fenced the source";
+
     private static final Logger LOG = LoggerFactory.getLogger(SourceMonitor.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -25,6 +29,7 @@ final class SourceMonitor implements Runnable {
     private final Executor threads;
     private final AtomicReference<@Nullable SourceMember> healthy = new AtomicReference<>();
     private volatile long sourceRevision;
+    private volatile boolean fencedByOther;
     private volatile Duration lastLag = Duration.ZERO;
 
     /// The start of the measurement that is under way, if there is one.
@@ -47,6 +52,11 @@ final class SourceMonitor implements Runnable {
         if (healthy.compareAndSet(member, null)) {
             replica.changes.signal();
         }
+    }
+
+    /// The source is stale then, so it counts as unreachable.
+    boolean isFencedByOther() {
+        return fencedByOther;
     }
 
     long sourceRevision() {
@@ -102,7 +112,8 @@ final class SourceMonitor implements Runnable {
                 Replica.Applied before = replica.applied();
                 ResponseHeader header = source.header();
                 sourceRevision = header.getRevision();
-                if (!CallRouter.continues(before, header)) {
+                checkFences(source);
+                if (fencedByOther || !CallRouter.continues(before, header)) {
                     return;
                 }
                 if (!used) {
@@ -112,7 +123,7 @@ final class SourceMonitor implements Runnable {
                 }
                 FollowState state = before.state();
                 measure(state);
-                removeFences(source, state);
+
                 replica.changes.until(
                         () -> !source.equals(member()) || !replica.state().equals(state), INTERVAL);
             }
@@ -135,11 +146,14 @@ final class SourceMonitor implements Runnable {
         }
     }
 
-    /// Safe even if `state` is outdated, because an attempt that has ended never begins again.
-    private static void removeFences(SourceMember source, FollowState state) {
-        if (state.phase() == Phase.FOLLOWING
-                && !state.fence().isInitial()
-                && source.status().getErrorsCount() > 0) {
+    /// The state here may be outdated, which is safe: an attempt that has ended never begins again.
+    private void checkFences(SourceMember source) {
+        List<Alarm> alarms = source.status().getErrorsCount() > 0 ? source.alarms() : List.of();
+        FollowState state = replica.state();
+        fencedByOther = alarms.stream().anyMatch(state.fence()::isOfOtherFollower);
+        if (state.isFollower()
+                && state.phase() != Phase.PROMOTING
+                && alarms.stream().anyMatch(state.fence()::covers)) {
             source.remove(state.fence());
         }
     }

@@ -41,7 +41,7 @@ final class SourceWatch implements AutoCloseable {
         var headers = new Metadata();
         headers.put(REQUIRE_LEADER, "true");
         call.start(new Listener(), headers);
-        ByteString all = ByteString.copyFromUtf8("\0");
+        ByteString all = SourceMember.ALL_KEYS;
         var create =
                 WatchCreateRequest.newBuilder()
                         .setKey(all)

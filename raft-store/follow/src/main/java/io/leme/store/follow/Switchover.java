@@ -9,6 +9,7 @@ import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseRevokeRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -39,32 +40,40 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
                 "fencing the source with a CORRUPT alarm for member {}",
                 Long.toUnsignedString(attempt.fence().id()));
         source.raise(attempt.fence());
+        var comparison = new KeyComparison(replica, source);
         var refusesWrites = CompletableFuture.supplyAsync(this::refusesWrites, threads);
-        var alarms = CompletableFuture.supplyAsync(source::alarms, threads);
         var users = CompletableFuture.supplyAsync(source::authStatus, threads);
-        long last = source.header().getRevision();
-        long hashedNanos = replica.nanos();
-        var hashes =
-                CompletableFuture.supplyAsync(
-                        () -> new KeyComparison(replica, source).compareHashes(0), threads);
+        var status = CompletableFuture.supplyAsync(source::followStatus, threads);
+        var isQuick = CompletableFuture.supplyAsync(comparison::isQuick, threads);
         // Of two followers that take over at once, at least one sees the other's fence.
-        requireNoOtherAlarm(Waits.result(alarms), attempt.fence());
-        if (!Waits.result(alarms).contains(attempt.fence().alarm())
-                || !Waits.result(refusesWrites)) {
+        List<Alarm> alarms = source.alarms();
+        requireNoOtherAlarm(alarms, attempt.fence());
+        if (!alarms.contains(attempt.fence().alarm()) || !Waits.result(refusesWrites)) {
             throw new FollowException("the fence does not stop the writes of the source");
         }
+        long last = source.header().getRevision();
         if (!replica.awaitRevision(attempt, last, Replica.TIMEOUT)) {
             throw new FollowException(
                     "revision " + last + " of the source has not arrived in time");
         }
+        long hashedNanos = replica.nanos();
+        Optional<CompletableFuture<Long>> hashes =
+                Waits.result(isQuick)
+                        ? Optional.of(
+                                CompletableFuture.supplyAsync(
+                                        () -> comparison.compareHashes(last), threads))
+                        : Optional.empty();
         metadata.forgetTtlsIfFew();
         metadata.copyLeases();
         metadata.copyUsers(Waits.result(users));
-        return attempt.promoted(
-                last,
-                Waits.endsWithin(hashes, HASH_WAIT.minus(replica.since(hashedNanos)))
-                        ? "the hashes are equal at revision " + Waits.result(hashes)
-                        : "the hashes were equal in the plan, and writes did not wait for another comparison");
+        String outcome =
+                hashes.filter(it ->
+                                Waits.endsWithin(it, HASH_WAIT.minus(replica.since(hashedNanos))))
+                        .map(it -> "the hashes are equal at revision " + Waits.result(it))
+                        .orElse("the hashes were equal in the plan; writes did not wait for more");
+        return attempt.withSource(
+                        attempt.source().withPromotions(Waits.result(status).getPromotions()))
+                .promoted(last, outcome);
     }
 
     /// NOSPACE counts too, because etcd 3.5 forgets a fence when that alarm is disarmed.
@@ -73,7 +82,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
             if (!own.covers(alarm)) {
                 throw new FollowException(
                         Fence.isFence(alarm)
-                                ? "another follower has fenced the source"
+                                ? SourceMonitor.FENCED_BY_OTHER
                                 : "the source has a "
                                         + alarm.kind().etcdName()
                                         + " alarm, which has to be resolved first");

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -43,6 +44,16 @@ final class Waits {
             throw stopped();
         } finally {
             lock.unlock();
+        }
+    }
+
+    static void acquire(Semaphore permits) {
+        try {
+            if (!permits.tryAcquire(Replica.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new StoreErrorException(StoreError.TOO_MANY_REQUESTS);
+            }
+        } catch (InterruptedException _) {
+            throw stopped();
         }
     }
 

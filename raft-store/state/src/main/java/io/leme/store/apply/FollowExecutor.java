@@ -87,7 +87,8 @@ record FollowExecutor(
                 require(importing);
                 keys.skipTo(end.revision(), end.compactRevision());
                 admission.store(new FollowRow(state.imported(end.bumpRevision()), 0, false), rows);
-                notifications.add(ApplyObserver::skippedEvents);
+                // Streams that were open before the import may have created watchers during it.
+                notifications.add(ApplyObserver::historyBroken);
             }
             case FollowChange.Events events -> {
                 require(!importing && !events.versions().isEmpty());

@@ -1,0 +1,288 @@
+package io.leme.store.conformance.follow;
+
+import static io.leme.fixtures.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.fixtures.FreePorts;
+import io.leme.store.conformance.process.Answer;
+import io.leme.wire.follow.FollowGrpc;
+import io.leme.wire.follow.PromoteRequest;
+import io.leme.wire.rpc.AlarmRequest;
+import io.leme.wire.rpc.AuthEnableRequest;
+import io.leme.wire.rpc.AuthGrpc;
+import io.leme.wire.rpc.AuthRoleAddRequest;
+import io.leme.wire.rpc.AuthRoleGrantPermissionRequest;
+import io.leme.wire.rpc.AuthUserAddRequest;
+import io.leme.wire.rpc.AuthUserChangePasswordRequest;
+import io.leme.wire.rpc.AuthUserGrantRoleRequest;
+import io.leme.wire.rpc.AuthUserRevokeRoleRequest;
+import io.leme.wire.rpc.AuthenticateRequest;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseRevokeRequest;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.leme.wire.rpc.TxnRequest;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("server")
+class FollowingTest extends TwoSites {
+    @Test
+    void aFollowerHasTheHistoryOfItsSourceAndRefusesWrites() throws Exception {
+        source.put("a", "1");
+        long compacted = source.put("a", "2".repeat(5000));
+        long lease = source.grant(600);
+        source.tryPut("leased", "", lease).orFail();
+        source.compact(compacted);
+        follow();
+        long last = source.put("a", "3");
+
+        assertThat(follower.keys()).hasSize(2).isEqualTo(source.keys());
+        assertThat(follower.range(compacted, true).orFail().getKvsList())
+                .isEqualTo(source.range(compacted, true).orFail().getKvsList());
+        assertThat(follower.tryPut("a", "4", 0).says("read-only follower")).isTrue();
+        assertThat(follower.renew(lease).says("read-only follower")).isTrue();
+
+        source.compact(last);
+        eventually(() -> follower.range(last - 1, true).says("compacted"));
+        assertThat(follower.range(last, true).isGiven()).isTrue();
+    }
+
+    @Test
+    void ownRetentionOutlastsCompactionsAndRestartsButNotAMissedCompaction() throws Exception {
+        String retention = "--auto-compaction-retention=24h";
+        long first = source.put("a", "1");
+        follow(retention);
+        long second = source.put("a", "2");
+        awaitEqualKeys();
+        source.compact(second);
+        follower.close();
+        source.put("a", "3");
+
+        follow(retention);
+        awaitEqualKeys();
+        assertThat(follower.range(first, true).isGiven()).isTrue();
+
+        follower.close();
+        source.put("b", "1");
+        source.compact(source.put("b", "2"));
+        follow(retention);
+        awaitEqualKeys();
+        assertThat(follower.range(first, true).says("compacted")).isTrue();
+    }
+
+    @Test
+    void aRestoredSourceThatHasPassedTheFollowerIsCopiedAgain() throws Exception {
+        source.put("past", "old");
+        source.put("same", "0");
+        try (var other = new Site(folder.resolve("other"), System.getProperty(Site.ETCD, ""))) {
+            // The same peer URL gives the same cluster id.
+            other.start(
+                            "--initial-advertise-peer-urls=" + source.peerUrl,
+                            "--initial-cluster=default=" + source.peerUrl)
+                    .put("past", "new");
+            IntStream.range(0, 10).forEach(i -> other.put("same", "" + i));
+        }
+        follow();
+        var watch = follower.watch();
+
+        source.start("--data-dir=" + folder.resolve("other"));
+
+        awaitEqualKeys();
+        eventually(() -> watch.received().getLast().getCompactRevision() > 0);
+        assertThat(follower.alarms()).isEmpty();
+    }
+
+    @Test
+    void anEmptySourceDoesNotReplaceTheCopy() throws Exception {
+        IntStream.range(0, 5).forEach(i -> source.put("old", "" + i));
+        follow();
+
+        source.start("--data-dir=" + folder.resolve("empty"));
+
+        eventually(() -> follower.status().getProblem().contains("the source is empty"));
+        assertThat(follower.range(0, true).orFail().getCount()).isOne();
+        assertThat(follower.range(0, false).says("cannot reach its source")).isTrue();
+
+        source.put("new", "1");
+        awaitEqualKeys();
+        var watch = follower.watch();
+        source.put("new", "2");
+        eventually(() -> watch.received().getLast().getEventsCount() == 1);
+    }
+
+    @Test
+    void aRevisionOfManyPartsReachesWatchersWhole() throws Exception {
+        follow();
+        for (int batch = 0; batch < 50; batch++) {
+            var txn = TxnRequest.newBuilder();
+            for (int i = 0; i < 100; i++) {
+                txn.addSuccessBuilder().getRequestPutBuilder().setKey(Site.bytes(batch + "/" + i));
+            }
+            source.call(KVGrpc.getTxnMethod(), txn.build()).orFail();
+        }
+        awaitEqualKeys();
+        var watch = follower.watch();
+
+        source.call(
+                        KVGrpc.getDeleteRangeMethod(),
+                        DeleteRangeRequest.newBuilder()
+                                .setKey(Site.ALL)
+                                .setRangeEnd(Site.ALL)
+                                .build())
+                .orFail();
+
+        assertThat(follower.keys()).isEmpty();
+        eventually(() -> watch.received().getLast().getEventsCount() == 5000);
+    }
+
+    @Test
+    void aDamagedValueRaisesAnAlarmAndDisarmingItTakesANewSnapshot() throws Exception {
+        try (var proxy = new SourceProxy(source)) {
+            follow(proxy.flag(), "--follow-check-interval=100ms");
+            proxy.responses.put(
+                    "Watch",
+                    response ->
+                            new String(response, StandardCharsets.ISO_8859_1)
+                                    .replace("right", "wrong")
+                                    .getBytes(StandardCharsets.ISO_8859_1));
+            source.put("a", "right");
+
+            eventually(() -> !follower.alarms().isEmpty());
+            assertThatThrownBy(() -> follower.promote(0)).hasMessageContaining("CORRUPT alarm");
+            assertThat(source.alarms()).isEmpty();
+
+            follower.alarm(
+                    AlarmRequest.AlarmAction.DEACTIVATE,
+                    follower.alarms().getFirst().getMemberID());
+            awaitEqualKeys();
+        }
+    }
+
+    @Test
+    void aWrongSourceOrDataDirectoryIsRefused() throws Exception {
+        assertThatThrownBy(() -> follow("--follow=localhost:" + follower.port))
+                .hasMessageContaining("cannot follow itself");
+        assertThatThrownBy(() -> follow("--follow=127.0.0.1:" + FreePorts.take()))
+                .hasMessageContaining("cannot reach the source");
+        try (var other = new Site(folder.resolve("other"), "").start()) {
+            other.put("own", "1");
+            assertThatThrownBy(() -> follow("--follow=" + source.url + "," + other.url))
+                    .hasMessageContaining("different clusters");
+            assertThat(follower.directory).doesNotExist();
+
+            assertThatThrownBy(() -> other.start("--follow=" + source.url))
+                    .hasMessageContaining("holds other data");
+            assertThat(other.start().put("own", "2")).isEqualTo(3);
+
+            source.put("a", "1");
+            follow();
+            assertThatThrownBy(() -> follow("--follow=" + other.url))
+                    .hasMessageContaining("a copy of another cluster");
+            assertThatThrownBy(follower::start)
+                    .hasMessageContaining("start it with --follow=" + source.url);
+            source.close();
+            follow();
+            assertThat(follower.range(0, true).orFail().getKvs(0).getKey())
+                    .isEqualTo(Site.bytes("a"));
+        }
+    }
+
+    @Test
+    void aForwardedWriteHasOnlyTheCurrentRightsOfItsCaller() throws Exception {
+        addUser("root");
+        addUser("app");
+        var grant = AuthRoleGrantPermissionRequest.newBuilder().setName("app");
+        grant.getPermBuilder()
+                .setKey(Site.bytes("mine"))
+                .setPermType(io.leme.wire.auth.Permission.Type.READWRITE);
+        source.call(AuthGrpc.getRoleGrantPermissionMethod(), grant.build()).orFail();
+        source.call(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance())
+                .orFail();
+        logIn(source, "root", "secret");
+        for (String user : List.of("", "root:wrong", "app:secret")) {
+            assertThatThrownBy(() -> follow("--follow-user=" + user))
+                    .hasMessageContaining("refuses the credentials");
+        }
+        assertThat(follower.directory).doesNotExist();
+        follow(FORWARD, "--follow-user=root:secret");
+        assertThat(follower.tryPut("mine", "", 0).says("user name is empty")).isTrue();
+        logIn(follower, "app", "secret");
+        long lease = source.grant(600);
+        source.tryPut("theirs", "", lease).orFail();
+
+        assertThat(
+                        List.of(
+                                follower.call(
+                                        LeaseGrpc.getLeaseRevokeMethod(),
+                                        LeaseRevokeRequest.newBuilder().setID(lease).build()),
+                                follower.call(
+                                        LeaseGrpc.getLeaseTimeToLiveMethod(),
+                                        LeaseTimeToLiveRequest.newBuilder()
+                                                .setID(lease)
+                                                .setKeys(true)
+                                                .build()),
+                                follower.call(
+                                        FollowGrpc.getPromoteMethod(),
+                                        PromoteRequest.getDefaultInstance()),
+                                follower.renew(lease),
+                                follower.tryPut("theirs", "", 0),
+                                follower.tryPut("mine", "", lease),
+                                follower.range(0, true)))
+                .allMatch(answer -> answer.says("permission denied"));
+        follower.put("mine", "1");
+
+        source.call(
+                        AuthGrpc.getUserRevokeRoleMethod(),
+                        AuthUserRevokeRoleRequest.newBuilder()
+                                .setName("app")
+                                .setRole("app")
+                                .build())
+                .orFail();
+        assertThat(Answer.settled(() -> follower.tryPut("mine", "2", 0)).says("permission denied"))
+                .isTrue();
+        source.call(
+                        AuthGrpc.getUserChangePasswordMethod(),
+                        AuthUserChangePasswordRequest.newBuilder()
+                                .setName("app")
+                                .setPassword("new")
+                                .build())
+                .orFail();
+        assertThat(Answer.settled(() -> follower.tryPut("mine", "2", 0)).says("invalid auth token"))
+                .isTrue();
+        logIn(follower, "app", "new");
+    }
+
+    /// With a role of the same name.
+    private void addUser(String name) {
+        source.call(
+                        AuthGrpc.getUserAddMethod(),
+                        AuthUserAddRequest.newBuilder().setName(name).setPassword("secret").build())
+                .orFail();
+        source.call(
+                        AuthGrpc.getRoleAddMethod(),
+                        AuthRoleAddRequest.newBuilder().setName(name).build())
+                .orFail();
+        source.call(
+                        AuthGrpc.getUserGrantRoleMethod(),
+                        AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(name).build())
+                .orFail();
+    }
+
+    private static void logIn(Site site, String user, String password) {
+        site.token =
+                site.call(
+                                AuthGrpc.getAuthenticateMethod(),
+                                AuthenticateRequest.newBuilder()
+                                        .setName(user)
+                                        .setPassword(password)
+                                        .build())
+                        .orFail()
+                        .getToken();
+    }
+}

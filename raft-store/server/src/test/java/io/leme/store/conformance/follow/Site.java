@@ -1,0 +1,247 @@
+package io.leme.store.conformance.follow;
+
+import static io.leme.fixtures.Eventually.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
+import io.leme.fixtures.FreePorts;
+import io.leme.store.StoreServer;
+import io.leme.store.config.StoreSettings;
+import io.leme.store.conformance.process.Answer;
+import io.leme.store.conformance.process.Transport;
+import io.leme.store.conformance.process.WireClient;
+import io.leme.store.conformance.process.WireStream;
+import io.leme.store.follow.PromoteCommand;
+import io.leme.store.rpc.SnapshotDownload;
+import io.leme.wire.follow.FollowGrpc;
+import io.leme.wire.follow.FollowStatus;
+import io.leme.wire.follow.FollowStatusRequest;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.AlarmMember;
+import io.leme.wire.rpc.AlarmRequest;
+import io.leme.wire.rpc.AlarmType;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.LeaseGrantRequest;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseKeepAliveRequest;
+import io.leme.wire.rpc.LeaseKeepAliveResponse;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.PutResponse;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchRequest;
+import io.leme.wire.rpc.WatchResponse;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/// A single member on fixed ports, and a client of it. It is a Leme in this process, or an etcd.
+final class Site implements AutoCloseable {
+    /// The property that names an etcd 3.5 to 3.7, to be the source in place of a Leme.
+    static final String ETCD = "leme.follow.etcd";
+
+    static final ByteString ALL = bytes("\0");
+
+    final Path directory;
+    final int port = FreePorts.take();
+    final String url = "http://127.0.0.1:" + port;
+    final String peerUrl = "http://127.0.0.1:" + FreePorts.take();
+
+    /// Sent with each unary call, unless it is empty.
+    String token = "";
+
+    private final String program;
+    private final List<String> halts = new CopyOnWriteArrayList<>();
+    private WireClient client;
+    private StoreServer server;
+    private Process etcd;
+
+    /// @param program of etcd; empty for a Leme
+    Site(Path directory, String program) {
+        this.directory = directory;
+        this.program = program;
+    }
+
+    static ByteString bytes(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+
+    /// Starts or restarts it. A follower has a copy when this returns.
+    Site start(String... more) throws Exception {
+        close();
+        List<String> flags =
+                new ArrayList<>(
+                        List.of(
+                                "--data-dir=" + directory,
+                                "--bcrypt-cost=4",
+                                "--listen-client-urls=" + url,
+                                "--advertise-client-urls=" + url,
+                                "--listen-peer-urls=" + peerUrl,
+                                "--initial-advertise-peer-urls=" + peerUrl,
+                                "--initial-cluster=default=" + peerUrl));
+        flags.addAll(List.of(more));
+        client =
+                new WireClient(new InetSocketAddress("127.0.0.1", port), new Transport.Plaintext());
+        if (program.isEmpty()) {
+            var request = (StoreSettings.Request.Start) StoreSettings.parse(flags, Map.of());
+            server =
+                    StoreServer.start(
+                            request.settings(), (reason, cause) -> halts.add(reason + cause));
+            CompletableFuture.allOf(server.ready(), server.copied()).get(2, TimeUnit.MINUTES);
+        } else {
+            flags.addAll(0, List.of(program, "--heartbeat-interval=20", "--election-timeout=200"));
+            etcd = new ProcessBuilder(flags).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            client.settle(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(ALL).build());
+        }
+        return this;
+    }
+
+    <Q, A> Answer<A> call(MethodDescriptor<Q, A> method, Q request) {
+        return token.isEmpty()
+                ? client.call(method, request)
+                : client.callAs(token, method, request);
+    }
+
+    Answer<PutResponse> tryPut(String key, String value, long lease) {
+        return call(
+                KVGrpc.getPutMethod(),
+                PutRequest.newBuilder()
+                        .setKey(bytes(key))
+                        .setValue(bytes(value))
+                        .setLease(lease)
+                        .build());
+    }
+
+    long put(String key, String value) {
+        return tryPut(key, value, 0).orFail().getHeader().getRevision();
+    }
+
+    Answer<RangeResponse> range(long revision, boolean serializable) {
+        return call(
+                KVGrpc.getRangeMethod(),
+                RangeRequest.newBuilder()
+                        .setKey(ALL)
+                        .setRangeEnd(ALL)
+                        .setRevision(revision)
+                        .setSerializable(serializable)
+                        .build());
+    }
+
+    /// Read linearizably.
+    List<KeyValue> keys() {
+        return Answer.settled(() -> range(0, false)).orFail().getKvsList();
+    }
+
+    void compact(long revision) {
+        call(
+                        KVGrpc.getCompactMethod(),
+                        CompactionRequest.newBuilder()
+                                .setRevision(revision)
+                                .setPhysical(true)
+                                .build())
+                .orFail();
+    }
+
+    long grant(long ttlSeconds) {
+        return call(
+                        LeaseGrpc.getLeaseGrantMethod(),
+                        LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build())
+                .orFail()
+                .getID();
+    }
+
+    Answer<LeaseKeepAliveResponse> renew(long lease) {
+        return call(
+                LeaseGrpc.getLeaseKeepAliveMethod(),
+                LeaseKeepAliveRequest.newBuilder().setID(lease).build());
+    }
+
+    List<AlarmMember> alarms() {
+        return call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
+                .orFail()
+                .getAlarmsList();
+    }
+
+    void alarm(AlarmRequest.AlarmAction action, long member) {
+        call(
+                        MaintenanceGrpc.getAlarmMethod(),
+                        AlarmRequest.newBuilder()
+                                .setAction(action)
+                                .setAlarm(AlarmType.CORRUPT)
+                                .setMemberID(member)
+                                .build())
+                .orFail();
+    }
+
+    /// Of all keys, from now on.
+    WireStream<WatchRequest, WatchResponse> watch() {
+        var stream = client.open(WatchGrpc.getWatchMethod());
+        stream.send(
+                WatchRequest.newBuilder()
+                        .setCreateRequest(
+                                WatchCreateRequest.newBuilder().setKey(ALL).setRangeEnd(ALL))
+                        .build());
+        eventually(() -> stream.size() > 0);
+        return stream;
+    }
+
+    FollowStatus status() {
+        return call(FollowGrpc.getStatusMethod(), FollowStatusRequest.getDefaultInstance())
+                .orFail();
+    }
+
+    PromoteCommand command(OutputStream output) throws IOException {
+        var member =
+                new SnapshotDownload.Member(
+                        URI.create(url), Optional.empty(), Optional.empty(), Optional.empty());
+        return new PromoteCommand(List.of(member), new PrintStream(output, true, UTF_8));
+    }
+
+    /// Returns what the command prints.
+    String promote(long revisionBump) throws IOException {
+        var output = new ByteArrayOutputStream();
+        try (var command = command(output)) {
+            assertThat(command.promote(revisionBump, () -> true)).isTrue();
+        }
+        return output.toString(UTF_8);
+    }
+
+    void abort() throws IOException {
+        try (var command = command(OutputStream.nullOutputStream())) {
+            command.abort();
+        }
+    }
+
+    /// Stops it, if it runs.
+    @Override
+    public void close() throws InterruptedException {
+        if (client != null) {
+            client.close();
+        }
+        if (server != null) {
+            server.close();
+            server = null;
+        }
+        if (etcd != null) {
+            etcd.destroyForcibly().waitFor();
+        }
+        assertThat(halts).isEmpty();
+    }
+}
