@@ -11,7 +11,11 @@ public sealed interface FollowChange extends Command {
 
     /// Data from the source. The session keeps a late command of a former leader, or of an earlier
     /// connection, from overwriting newer data.
-    record Copy(long session, Content content) implements FollowChange {}
+    record Copy(long session, Content content) implements FollowChange {
+        public boolean needsSpace() {
+            return !(content instanceof Compaction);
+        }
+    }
 
     sealed interface Content {}
 

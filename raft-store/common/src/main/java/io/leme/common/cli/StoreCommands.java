@@ -28,7 +28,7 @@ public final class StoreCommands {
     private static final String FORWARDING =
             """
             --follow-forward-writes  Pass writes on to the source instead of refusing them.
-            ! --follow-view  Copy no users, and serve reads without asking the source.
+            --follow-view  As in 'leme up': copy no users, and read without asking the source.
             """;
 
     static final String TESTING =

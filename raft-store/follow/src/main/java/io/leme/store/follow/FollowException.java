@@ -28,7 +28,9 @@ sealed class FollowException extends RuntimeException {
                 return "no response in time";
             }
             return String.valueOf(
-                    cause == null ? call.getStatus().getDescription() : cause.getMessage());
+                    cause == null || cause.getMessage() == null
+                            ? call.getStatus().getDescription()
+                            : cause.getMessage());
         }
         boolean expected =
                 failure instanceof FollowException || failure instanceof StoreErrorException;

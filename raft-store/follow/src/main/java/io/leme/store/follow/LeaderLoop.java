@@ -90,6 +90,11 @@ final class LeaderLoop implements Runnable {
         long revision = replica.revision();
         int imports = failedImports;
         try (var source = new SourceMember(replica.settings, endpoint)) {
+            FollowState state = replica.state();
+            if (state.isCurrentCopy() && !replica.parts.state().alarms().isEmpty()) {
+                // Nothing else can free space on a follower.
+                new MetadataPoller(replica, source, state.session()).compact(compactionLimit);
+            }
             requireNoAlarm();
             new FollowSession(replica, source, this).run();
             failures = 0;

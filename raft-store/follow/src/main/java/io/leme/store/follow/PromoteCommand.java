@@ -97,7 +97,8 @@ public final class PromoteCommand implements AutoCloseable {
         if (revisionBump > 0) {
             out.println("Plan:");
             out.printf(
-                    "  1. Add %d to the revision and mark it compacted, so that watchers list again.%n",
+                    "  1. Add %d to the revision and mark it compacted, so that watchers list"
+                            + " again.%n",
                     revisionBump);
             out.println("  2. Take writes. The old cluster is not fenced, so it must stay down.");
         } else if (plan.getPhase() == Phase.PROMOTING) {
@@ -144,7 +145,8 @@ public final class PromoteCommand implements AutoCloseable {
         } catch (StatusRuntimeException failure) {
             if (SourceMember.is(failure, StoreError.SOURCE_UNAVAILABLE)) {
                 throw new IOException(
-                        "the follower cannot reach its source or is far behind it; if the source is lost, use --force",
+                        "the follower cannot reach its source or is far behind it; if the source is"
+                                + " lost, use --force",
                         failure);
             }
             if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {

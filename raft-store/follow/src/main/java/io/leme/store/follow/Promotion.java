@@ -126,7 +126,8 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
             }
         }
         throw new FollowException(
-                "the promotion is aborted, but the source may stay fenced until the follower reaches it again: "
+                "the promotion is aborted, but the source may stay fenced until the follower"
+                        + " reaches it again: "
                         + String.join("; ", problems));
     }
 
@@ -147,8 +148,10 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
             long seen = monitor.sourceRevision();
             warnings.add(
                     seen == 0
-                            ? "this member has not reached the source since its start, so it may be any number of revisions behind"
-                            : "the follower is at least %d revisions behind, and may lack the writes of the last %.0f s"
+                            ? "this member has not reached the source since its start, so it may be"
+                                    + " any number of revisions behind"
+                            : ("the follower is at least %d revisions behind, and may lack the"
+                                            + " writes of the last %.0f s")
                                     .formatted(
                                             Math.max(0, seen - view.revision()),
                                             Math.ceil(monitor.lagSeconds()) + 1));

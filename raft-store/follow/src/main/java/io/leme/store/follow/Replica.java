@@ -113,7 +113,9 @@ final class Replica {
 
     CompletableFuture<Result> copy(long session, FollowChange.Content content) {
         var command = new FollowChange.Copy(session, content);
-        parts.quota().accept(EnvelopeCodec.encodedSize(command));
+        if (command.needsSpace()) {
+            parts.quota().accept(EnvelopeCodec.encodedSize(command));
+        }
         return parts.proposer().propose(command);
     }
 

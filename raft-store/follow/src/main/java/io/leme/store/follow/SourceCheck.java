@@ -101,8 +101,10 @@ public final class SourceCheck {
                 throw refused;
             }
             throw new FollowException(
-                    "the source refuses the credentials (%s); --follow-user or --follow-cert has to name a user with the role root"
-                            .formatted(FollowException.describe(refused)));
+                    "the source refuses the credentials ("
+                            + FollowException.describe(refused)
+                            + "); --follow-user or --follow-cert has to name a user with the role"
+                            + " root");
         }
         StatusResponse status = source.status();
         requireVersion(status.getVersion());
@@ -149,7 +151,8 @@ public final class SourceCheck {
 
     static FollowException otherSource(FollowState state) {
         return new FollowException(
-                "the data directory holds a copy of another cluster, at %s; a new source needs an empty data directory"
-                        .formatted(String.join(",", state.source().endpoints())));
+                "the data directory holds a copy of another cluster, at "
+                        + String.join(",", state.source().endpoints())
+                        + "; a new source needs an empty data directory");
     }
 }

@@ -30,7 +30,8 @@ record SourceClients(FollowSettings settings) {
     private static final Duration TIMEOUT = Replica.TIMEOUT;
     private static final Pattern CALLS =
             Pattern.compile(
-                    "grpc_server_(started|handled)_total\\{.*grpc_method=\"(?:Watch|LeaseKeepAlive)\".*} (\\S+)");
+                    "grpc_server_(started|handled)_total\\{.*"
+                            + "grpc_method=\"(?:Watch|LeaseKeepAlive)\".*} (\\S+)");
 
     List<String> warnings(List<Member> members) {
         // The advertised URLs may not be reachable from here.
@@ -63,8 +64,9 @@ record SourceClients(FollowSettings settings) {
         }
         if (streams > 0) {
             warnings.add(
-                    "clients are still connected to the source (watch and keep-alive streams: %d). They would read stale data, and their leases would expire"
-                            .formatted(streams));
+                    "clients are still connected to the source (watch and keep-alive streams: "
+                            + streams
+                            + "). They would read stale data, and their leases would expire");
         }
         return warnings;
     }
@@ -99,7 +101,7 @@ record SourceClients(FollowSettings settings) {
                 .map(CALLS::matcher)
                 .filter(Matcher::matches)
                 .mapToLong(line ->
-                        (long) Double.parseDouble(line.group(2))
+                        Math.round(Double.parseDouble(line.group(2)))
                                 * (line.group(1).equals("started") ? 1 : -1))
                 .sum();
     }

@@ -44,6 +44,7 @@ final class SourceSnapshot implements AutoCloseable {
     private final Arena arena;
     private long reportedNanos;
 
+    @SuppressWarnings("MustBeClosedChecker") // The arena is closed with this.
     SourceSnapshot(Replica replica) throws IOException {
         this.replica = replica;
         this.file = Files.createTempFile(replica.directory(), "snapshot", ".db");

@@ -97,7 +97,7 @@ public final class MemberFollowing implements AutoCloseable {
     }
 
     private String missingFlag() {
-        return "this cluster is a follower: start it with --follow=%s, and use 'leme promote' to end that"
+        return "this cluster is a follower: start it with --follow=%s until it is promoted"
                 .formatted(String.join(",", state.follow().state().source().endpoints()));
     }
 

@@ -58,7 +58,8 @@ final class AlarmCheck {
             case Put _, GrantLease _ -> true;
             case Transaction txn -> puts(txn);
             case CallerCommand callerCommand -> needsSpace(callerCommand.command());
-            case FollowChange change -> change instanceof FollowChange.Copy;
+            case FollowChange change ->
+                    change instanceof FollowChange.Copy copy && copy.needsSpace();
             case DeleteRange _, Compact _, RevokeLease _, ExpireLease _ -> false;
             case PublishMember _, MemberChange _, MetaChange _ -> false;
             case SwitchAlarm _, AuthChange _, Login _ -> false;

@@ -101,11 +101,11 @@ public final class Applier
         this.backends = backends;
         this.observer = observer;
         startOn(StateRecovery.open(directory, backends));
+        load();
     }
 
     private void startOn(Backend engine) {
         backend = new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
-        load();
     }
 
     private void load() {
@@ -309,6 +309,7 @@ public final class Applier
         backend.close();
         directory.swap();
         startOn(backends.open(directory.current()));
+        load();
         notifyOfFollowing(before);
         observer.replaced();
     }

@@ -15,6 +15,7 @@ import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -92,7 +93,8 @@ public final class SnapshotCommands {
             line.problem("--bump-revision", "is less than 2");
         }
         var client = new ClientOptions(line.check(), System.getenv());
-        try (var command = new PromoteCommand(client.members(), System.out)) {
+        PrintStream out = System.out;
+        try (var command = new PromoteCommand(client.members(), out)) {
             if (line.isOn("--abort")) {
                 command.abort();
                 return 0;

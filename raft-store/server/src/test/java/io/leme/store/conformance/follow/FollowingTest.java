@@ -9,6 +9,7 @@ import io.leme.store.conformance.process.Answer;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.PromoteRequest;
 import io.leme.wire.rpc.AlarmRequest;
+import io.leme.wire.rpc.AlarmType;
 import io.leme.wire.rpc.AuthEnableRequest;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthRoleAddRequest;
@@ -23,6 +24,7 @@ import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.TxnRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -165,6 +167,29 @@ class FollowingTest extends TwoSites {
     }
 
     @Test
+    void aFollowerWithoutSpaceOnlyCompactsUntilItsAlarmIsDisarmed() throws Exception {
+        source.put("a", "1");
+        long copied = source.put("a", "2");
+        follow();
+        var alarm = AlarmRequest.newBuilder().setAlarm(AlarmType.NOSPACE).setMemberID(1);
+        follower.call(
+                        MaintenanceGrpc.getAlarmMethod(),
+                        alarm.setAction(AlarmRequest.AlarmAction.ACTIVATE).build())
+                .orFail();
+        source.put("a", "3");
+        source.compact(copied);
+
+        eventually(() -> follower.range(copied - 1, true).says("compacted"));
+        assertThat(follower.status().getHeader().getRevision()).isEqualTo(copied);
+
+        follower.call(
+                        MaintenanceGrpc.getAlarmMethod(),
+                        alarm.setAction(AlarmRequest.AlarmAction.DEACTIVATE).build())
+                .orFail();
+        awaitEqualKeys();
+    }
+
+    @Test
     void aWrongSourceOrDataDirectoryIsRefused() throws Exception {
         assertThatThrownBy(() -> follow("--follow=localhost:" + follower.port))
                 .hasMessageContaining("cannot follow itself");
@@ -195,16 +220,7 @@ class FollowingTest extends TwoSites {
 
     @Test
     void aForwardedWriteHasOnlyTheCurrentRightsOfItsCaller() throws Exception {
-        addUser("root");
-        addUser("app");
-        var grant = AuthRoleGrantPermissionRequest.newBuilder().setName("app");
-        grant.getPermBuilder()
-                .setKey(Site.bytes("mine"))
-                .setPermType(io.leme.wire.auth.Permission.Type.READWRITE);
-        source.call(AuthGrpc.getRoleGrantPermissionMethod(), grant.build()).orFail();
-        source.call(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance())
-                .orFail();
-        logIn(source, "root", "secret");
+        enableAuthentication();
         for (String user : List.of("", "root:wrong", "app:secret")) {
             assertThatThrownBy(() -> follow("--follow-user=" + user))
                     .hasMessageContaining("refuses the credentials");
@@ -256,6 +272,20 @@ class FollowingTest extends TwoSites {
         assertThat(Answer.settled(() -> follower.tryPut("mine", "2", 0)).says("invalid auth token"))
                 .isTrue();
         logIn(follower, "app", "new");
+    }
+
+    /// The user `app` may only use the key `mine`.
+    private void enableAuthentication() {
+        addUser("root");
+        addUser("app");
+        var grant = AuthRoleGrantPermissionRequest.newBuilder().setName("app");
+        grant.getPermBuilder()
+                .setKey(Site.bytes("mine"))
+                .setPermType(io.leme.wire.auth.Permission.Type.READWRITE);
+        source.call(AuthGrpc.getRoleGrantPermissionMethod(), grant.build()).orFail();
+        source.call(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.getDefaultInstance())
+                .orFail();
+        logIn(source, "root", "secret");
     }
 
     /// With a role of the same name.

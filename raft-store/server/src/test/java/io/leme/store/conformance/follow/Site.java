@@ -41,6 +41,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -98,7 +99,9 @@ final class Site implements AutoCloseable {
                                 "--initial-cluster=default=" + peerUrl));
         flags.addAll(List.of(more));
         client =
-                new WireClient(new InetSocketAddress("127.0.0.1", port), new Transport.Plaintext());
+                new WireClient(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                        new Transport.Plaintext());
         if (program.isEmpty()) {
             var request = (StoreSettings.Request.Start) StoreSettings.parse(flags, Map.of());
             server =

@@ -15,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,11 +31,14 @@ final class SourceProxy extends HandlerRegistry implements AutoCloseable {
 
     SourceProxy(Site source) throws IOException {
         channel =
-                NettyChannelBuilder.forAddress(new InetSocketAddress("127.0.0.1", source.port))
+                NettyChannelBuilder.forAddress(
+                                new InetSocketAddress(
+                                        InetAddress.getLoopbackAddress(), source.port))
                         .usePlaintext()
                         .build();
         server =
-                NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .fallbackHandlerRegistry(this)
                         .build()
                         .start();

@@ -32,15 +32,21 @@ class SwitchoverTest extends TwoSites {
         var _ = source.watch();
         var promoted = new AtomicBoolean();
         var writes =
-                CompletableFuture.supplyAsync(() -> {
-                    long revision = 1;
-                    while (!promoted.get()) {
-                        assertThat(follower.put("a", "")).isEqualTo(++revision);
-                        assertThat(follower.range(0, true).orFail().getHeader().getRevision())
-                                .isEqualTo(revision);
-                    }
-                    return revision;
-                });
+                CompletableFuture.supplyAsync(
+                        () -> {
+                            long revision = 1;
+                            while (!promoted.get()) {
+                                assertThat(follower.put("a", "")).isEqualTo(++revision);
+                                assertThat(
+                                                follower.range(0, true)
+                                                        .orFail()
+                                                        .getHeader()
+                                                        .getRevision())
+                                        .isEqualTo(revision);
+                            }
+                            return revision;
+                        },
+                        Thread::startVirtualThread);
 
         assertThat(follower.promote(0)).contains("Promoted at revision", "streams: 1");
 
