@@ -11,7 +11,10 @@ import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,9 +23,15 @@ import java.util.stream.Collectors;
 
 /// `leme log`: the changes of objects, newest first.
 final class ChangeLogCommand extends ApiCommand {
+    static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    static final String OLDER_CHANGES = "There are older changes: use --since or --limit.";
+
     private static final int DEFAULT_LIMIT = 100;
 
-    private enum Format {
+    /// The server lists the newest change first, so `--follow` holds changes to reverse them.
+    private static final int MAX_REVERSED_CHANGES = 10_000;
+
+    enum Format {
         TEXT,
         WIDE,
         JSON
@@ -38,10 +47,11 @@ final class ChangeLogCommand extends ApiCommand {
 
     ChangeLogCommand(CommandLine line) {
         super(line);
+        line.exclude("--follow", "--until");
     }
 
     @Override
-    void run(Terminal terminal, ClusterConnection api) {
+    void run(Terminal terminal, ClusterConnection api) throws InterruptedException {
         var history = new HistoryClient(api, terminal);
 
         Optional<String> start =
@@ -50,6 +60,10 @@ final class ChangeLogCommand extends ApiCommand {
                         : Optional.empty();
         Optional<ObjectTarget> target = targets.atMostOne(api);
         ChangeSelection query = ChangeSelection.of(targets.fields(target, api));
+        if (line.isOn("--follow")) {
+            follow(query, start.orElse("oldest"), history, terminal);
+            return;
+        }
         if (start.isPresent()) {
             query = query.with("since", start.get());
         }
@@ -61,7 +75,7 @@ final class ChangeLogCommand extends ApiCommand {
                         ? printJson(query, history, terminal)
                         : printText(query, history, terminal);
         if (hasMore) {
-            terminal.note("There are older changes: use --since or --limit.");
+            terminal.note(OLDER_CHANGES);
             return;
         }
         if (!found) {
@@ -81,19 +95,68 @@ final class ChangeLogCommand extends ApiCommand {
         }
     }
 
+    private void follow(
+            ChangeSelection objects, String start, HistoryClient history, Terminal terminal)
+            throws InterruptedException {
+        ChangeSelection query = withHeartbeats ? objects : objects.with("heartbeat", "false");
+        String since = start;
+        int count = limit > 0 ? Math.min(limit, MAX_REVERSED_CHANGES) : MAX_REVERSED_CHANGES;
+        while (true) {
+            String until = history.revision("now");
+            if (!until.equals(since)) {
+                printOldestFirst(
+                        query.with("since", since).with("until", until), count, history, terminal);
+            }
+            since = until;
+            count = MAX_REVERSED_CHANGES;
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /// Prints the last `count` changes.
+    private void printOldestFirst(
+            ChangeSelection query, int count, HistoryClient history, Terminal terminal) {
+        List<JsonNode> changes = new ArrayList<>();
+        query.read(
+                history,
+                expected(),
+                change -> isHidden(change) || (changes.add(change) && changes.size() <= count),
+                () -> {});
+        if (changes.size() > count) {
+            terminal.note(
+                    "Changes up to "
+                            + changes.removeLast().at("/metadata/name").asText()
+                            + " are omitted.");
+        }
+        var printer = new ChangePrinter(terminal, targets.allNamespaces());
+        for (JsonNode change : changes.reversed()) {
+            if (format == Format.JSON) {
+                Documents.jsonLine(change, terminal.out());
+            } else {
+                print(change, printer);
+            }
+        }
+        terminal.out().flush();
+    }
+
+    private void print(JsonNode change, ChangePrinter printer) {
+        printer.heading(change, format == Format.WIDE);
+        if (format == Format.WIDE) {
+            printer.differences(change);
+        } else {
+            printer.shortDifferences(change);
+        }
+    }
+
+    private boolean isHidden(JsonNode change) {
+        return withoutStatus && ChangeSelection.isRoutine(change);
+    }
+
     /// @return whether there was any change
     private boolean printText(ChangeSelection query, HistoryClient history, Terminal terminal) {
         var printer = new ChangePrinter(terminal, targets.allNamespaces());
         var heartbeats = new FoldedHeartbeats();
-        Consumer<JsonNode> print =
-                change -> {
-                    printer.heading(change, format == Format.WIDE);
-                    if (format == Format.WIDE) {
-                        printer.differences(change);
-                    } else {
-                        printer.shortDifferences(change);
-                    }
-                };
+        Consumer<JsonNode> print = change -> print(change, printer);
         query.read(
                 history,
                 expected(),
@@ -117,7 +180,7 @@ final class ChangeLogCommand extends ApiCommand {
 
     /// @return false if the change is beyond the limit
     private boolean list(JsonNode change, Consumer<JsonNode> output) {
-        if (withoutStatus && ChangeSelection.isRoutine(change)) {
+        if (isHidden(change)) {
             return true;
         }
         hasMore = limit > 0 && listed == limit;
@@ -129,7 +192,7 @@ final class ChangeLogCommand extends ApiCommand {
     }
 
     /// 0 for all.
-    private static int limit(CommandLine line) {
+    static int limit(CommandLine line) {
         int standard = line.isGiven("--since") ? 0 : DEFAULT_LIMIT;
         return line.isGiven("--limit") ? line.count("--limit") : standard;
     }

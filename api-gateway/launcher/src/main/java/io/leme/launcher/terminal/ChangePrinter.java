@@ -1,6 +1,7 @@
 package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.launcher.terminal.api.ResourceType;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Printable;
@@ -19,7 +20,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Prints changes and differences from the history API in readable form.
+/// Prints changes and differences of objects or keys in readable form.
 final class ChangePrinter {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
@@ -74,7 +75,8 @@ final class ChangePrinter {
                     default -> Printable.of(padded);
                 }
                 + "  "
-                + out.styled(Style.BOLD, name(object))
+                + out.styled(
+                        Style.BOLD, change.has("key") ? change.path("key").asText() : name(object))
                 + (withNamespaces && !namespace.isEmpty() ? " -n " + Printable.of(namespace) : "");
     }
 
@@ -142,6 +144,11 @@ final class ChangePrinter {
                         && !difference.path("before").isContainerNode()
                 ? field + "=" + value(after, MAX_SHORT_VALUE_CHARS)
                 : field;
+    }
+
+    /// The beginning of a text, for the cell of a table.
+    static String shortValue(String text) {
+        return value(TextNode.valueOf(text), MAX_SHORT_VALUE_CHARS);
     }
 
     /// A text is quoted only where it would else be hard to see.

@@ -19,7 +19,7 @@ import java.net.HttpURLConnection;
 final class DiffCommand extends ApiCommand {
     private static final ApiPath COMPARISONS = HistoryClient.GROUP.child("comparisons");
 
-    private enum Format {
+    enum Format {
         TEXT,
         JSON
     }

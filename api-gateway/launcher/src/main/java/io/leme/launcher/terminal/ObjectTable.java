@@ -2,15 +2,14 @@ package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.launcher.terminal.api.ResourceType;
+import io.leme.launcher.terminal.text.AlignedTable;
 import io.leme.launcher.terminal.text.Output;
-import io.leme.launcher.terminal.text.Printable;
 import io.leme.machinery.meta.status.GoText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Prints the pages of a server's `Table` as `kubectl get` does.
 final class ObjectTable {
@@ -48,7 +47,7 @@ final class ObjectTable {
     }
 
     void print(Output out) {
-        table.lines().forEach(out::line);
+        table.print(out);
     }
 
     private void add(String namespace, JsonNode columns, IntFunction<String> cells) {
@@ -69,44 +68,5 @@ final class ObjectTable {
             return type.qualifiedName(text);
         }
         return text.replaceFirst("(?s)[\\f\\n\\r].*", "...");
-    }
-
-    /// Aligns cells in columns as kubectl does. The cells are made [Printable].
-    private static final class AlignedTable {
-        private static final int MIN_COLUMN_WIDTH = 6;
-        private static final int PADDING = 3;
-
-        private final List<List<String>> rows = new ArrayList<>();
-        private final List<Integer> widths = new ArrayList<>();
-
-        void add(List<String> cells) {
-            List<String> row = cells.stream().map(Printable::of).toList();
-            for (int i = 0; i < row.size(); i++) {
-                if (i == widths.size()) {
-                    widths.add(MIN_COLUMN_WIDTH);
-                }
-                widths.set(i, Math.max(widths.get(i), width(row.get(i)) + PADDING));
-            }
-            rows.add(row);
-        }
-
-        Stream<String> lines() {
-            return rows.stream().map(this::line);
-        }
-
-        private String line(List<String> row) {
-            var line = new StringBuilder();
-            for (int i = 0; i < row.size(); i++) {
-                line.append(row.get(i));
-                if (i < row.size() - 1) {
-                    line.repeat(' ', widths.get(i) - width(row.get(i)));
-                }
-            }
-            return line.toString();
-        }
-
-        private static int width(String cell) {
-            return cell.codePointCount(0, cell.length());
-        }
     }
 }

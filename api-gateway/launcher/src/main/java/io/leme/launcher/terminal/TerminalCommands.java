@@ -9,7 +9,9 @@ import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// Runs a command line, and reports a failure in a line or two.
 public final class TerminalCommands {
@@ -17,6 +19,17 @@ public final class TerminalCommands {
 
     /// The code of a process that SIGPIPE has ended.
     private static final int BROKEN_PIPE = 141;
+
+    private static final Map<String, BiFunction<CommandLine, Terminal, KeyCommand>> KEY_COMMANDS =
+            Map.of(
+                    "log",
+                    KeyLogCommand::new,
+                    "get",
+                    KeyGetCommand::new,
+                    "diff",
+                    KeyDiffCommand::new,
+                    "undo",
+                    KeyUndoCommand::new);
 
     private TerminalCommands() {}
 
@@ -32,7 +45,7 @@ public final class TerminalCommands {
             if (help.isPresent()) {
                 terminal.out().print(help.get());
             } else {
-                command(line.check()).connectAndRun(terminal);
+                execute(line.check(), terminal);
             }
             terminal.out().flush();
             return 0;
@@ -51,6 +64,16 @@ public final class TerminalCommands {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return FAILED;
+        }
+    }
+
+    private static void execute(CommandLine line, Terminal terminal) throws InterruptedException {
+        BiFunction<CommandLine, Terminal, KeyCommand> onKeys =
+                KEY_COMMANDS.get(line.command().name());
+        if (onKeys != null && KeyCommand.isSelected(line, terminal)) {
+            onKeys.apply(line, terminal).connectAndRun();
+        } else {
+            command(line).connectAndRun(terminal);
         }
     }
 

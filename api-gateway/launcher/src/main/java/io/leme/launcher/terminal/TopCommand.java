@@ -21,14 +21,9 @@ import io.leme.launcher.terminal.top.TopSource;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Optional;
 
 /// `leme top`: request rate and size by prefix and client.
 final class TopCommand extends ApiCommand {
-    private static final List<String> OF_GATEWAY =
-            List.of("--kubeconfig", "--context", "--as", "--as-group", "--store");
-    private static final List<String> OF_STORE =
-            List.of("--endpoints", "--cacert", "--cert", "--key", "--user", "--password");
     private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
     /// Well below the time after which servers stop counting.
@@ -55,27 +50,15 @@ final class TopCommand extends ApiCommand {
         super(line);
     }
 
-    /// Options prevail over variables, and `KUBECONFIG` over `ETCDCTL_ENDPOINTS`: `leme env` sets
-    /// both.
     @Override
     void connectAndRun(Terminal terminal) throws InterruptedException {
         var endpoints = new EndpointOptions(line);
-        Optional<String> ofGateway = OF_GATEWAY.stream().filter(line::isGiven).findFirst();
-        Optional<String> ofStore = OF_STORE.stream().filter(line::isGiven).findFirst();
-        if (ofGateway.isPresent() && ofStore.isPresent()) {
-            throw new UsageException(
-                    ofGateway.get() + " and " + ofStore.get() + " exclude each other");
-        }
         TopRequestOptions options = options(terminal);
         Duration pause = pause();
-        boolean hasKubeconfig = !terminal.environment().getOrDefault("KUBECONFIG", "").isEmpty();
-        boolean namesGateway = ofGateway.isPresent() || (hasKubeconfig && ofStore.isEmpty());
-        if (!namesGateway && endpoints.namesStore(terminal)) {
+        if (endpoints.selectsStore(terminal, List.of("--store"), List.of())) {
             try (LemeClient client = endpoints.connect(terminal)) {
                 show(new EndpointSource(client, options), terminal, pause);
             }
-        } else if (ofStore.isPresent()) {
-            throw new UsageException(ofStore.get() + " needs the URL of a member in --endpoints");
         } else {
             super.connectAndRun(terminal);
         }

@@ -8,6 +8,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.function.Supplier;
 
 /// Converts a time on the command line to the name of a moment in the history API.
 final class TypedMoment {
@@ -19,6 +20,11 @@ final class TypedMoment {
 
     /// @throws TerminalFailure if the text is no moment, or one in the future
     static String name(CommandLine line, String name, HistoryClient history) {
+        return name(line, name, history::clock);
+    }
+
+    /// @return `now`, `oldest`, a revision, or a time in RFC 3339
+    static String name(CommandLine line, String name, Supplier<Clock> clocks) {
         String flag = line.nameOf(name);
         String typed = line.text(name);
         if (typed.equals("now") || typed.equals("oldest")) {
@@ -31,7 +37,7 @@ final class TypedMoment {
         if (typed.matches("\\d+(\\.\\d+)?")) {
             return typed.replaceAll("\\..*", "");
         }
-        Clock clock = history.clock();
+        Clock clock = clocks.get();
         try {
             Instant now = clock.instant();
             Instant time = HumanTime.parse(typed, now, clock.getZone());

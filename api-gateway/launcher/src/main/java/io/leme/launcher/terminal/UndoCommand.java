@@ -14,8 +14,6 @@ import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.codec.JsonEquality;
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
@@ -57,9 +55,9 @@ final class UndoCommand extends ApiCommand {
                         terminal.out().line(outcome(subject, plan) + " (server dry run)");
                         return;
                     }
-                    confirm(terminal);
                     approved = effect;
                     if (!yes) {
+                        Confirmation.ask(terminal);
                         // No precondition covers the other objects that the plan has checked.
                         continue;
                     }
@@ -198,29 +196,6 @@ final class UndoCommand extends ApiCommand {
             throw new TerminalFailure(
                     "nothing was written, because the undo may do harm that can't be undone",
                     "Read the warnings, and use --force to go ahead.");
-        }
-    }
-
-    private void confirm(Terminal terminal) {
-        if (yes) {
-            return;
-        }
-        BufferedReader keyboard =
-                terminal.keyboard()
-                        .orElseThrow(() ->
-                                new TerminalFailure(
-                                        "nothing was written, because there is no"
-                                                + " terminal to ask on",
-                                        "Use --yes or --dry-run."));
-        terminal.out().print("Go ahead? [y/N] ");
-        terminal.out().flush();
-        try {
-            if (!String.valueOf(keyboard.readLine()).strip().matches("(?i)y|yes")) {
-                throw new TerminalFailure("nothing was written");
-            }
-        } catch (IOException e) {
-            throw new TerminalFailure(
-                    "nothing was written, because the answer can't be read: " + e.getMessage());
         }
     }
 

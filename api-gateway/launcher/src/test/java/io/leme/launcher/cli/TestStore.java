@@ -7,6 +7,7 @@ import io.leme.store.config.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// A store of one member in this process, without TLS and without syncs.
 public final class TestStore implements AutoCloseable {
@@ -14,7 +15,7 @@ public final class TestStore implements AutoCloseable {
     private final LemeClient client;
 
     /// @param folder its data directory
-    public TestStore(Path folder) throws Exception {
+    public TestStore(Path folder, String... moreFlags) throws Exception {
         String peer = "http://127.0.0.1:" + FreePorts.take();
         String clients = "http://127.0.0.1:" + FreePorts.take();
         List<String> flags =
@@ -27,7 +28,11 @@ public final class TestStore implements AutoCloseable {
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=test=" + peer,
                         "--unsafe-no-fsync=true");
-        var start = (StoreSettings.Request.Start) StoreSettings.parse(flags, Map.of());
+        var start =
+                (StoreSettings.Request.Start)
+                        StoreSettings.parse(
+                                Stream.concat(flags.stream(), Stream.of(moreFlags)).toList(),
+                                Map.of());
         server =
                 StoreServer.start(
                         start.settings(),

@@ -130,6 +130,26 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void aFollowedLogPrintsEachChangeOnceAndInOrder() {
+        set("a", "2");
+        set("a", "3");
+
+        String notes =
+                terminal.follow(
+                        "log -f --limit 2 cm/" + name,
+                        out -> {
+                            Eventually.eventually(() -> out.get().contains("2 -> 3"));
+                            set("a", "4");
+                            set("a", "5");
+                            Eventually.eventually(() -> out.get().contains("4 -> 5"));
+                            assertThat(out.get().replaceAll("(?m)^\\S.*\n| +data.a: ", "").lines())
+                                    .containsExactly("1 -> 2", "2 -> 3", "3 -> 4", "4 -> 5");
+                        });
+
+        assertThat(notes).contains("Changes up to " + created + ".0 are omitted.");
+    }
+
+    @Test
     void bookkeepingIsPassedOver() {
         set("a", "2");
         write("PATCH", MAPS + "/" + name, "{'metadata':{'finalizers':['example.com/f']}}");

@@ -16,6 +16,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// Runs commands in this process, with a home and a working directory of their own.
@@ -75,6 +79,22 @@ public final class TestTerminal {
                         clock);
         int code = TerminalCommands.run("leme", List.of(line.split(" ")), terminal);
         return new Printed(code, "", err.toString(StandardCharsets.UTF_8));
+    }
+
+    /// Runs a command that does not end by itself, while `test` looks at its output so far.
+    ///
+    /// @return its errors
+    String follow(String line, Consumer<Supplier<String>> test) {
+        var out = new ByteArrayOutputStream();
+        try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            var printed = CompletableFuture.supplyAsync(() -> run(line, out), thread);
+            try {
+                test.accept(() -> out.toString(StandardCharsets.UTF_8));
+            } finally {
+                thread.shutdownNow();
+            }
+            return printed.join().err();
+        }
     }
 
     /// The output of a command that has to succeed.

@@ -2,7 +2,7 @@ package io.leme.common.cli;
 
 import java.util.List;
 
-/// The declarations of the commands that are clients of a running gateway.
+/// The declarations of the commands that are clients of a running gateway or store.
 public final class ClientCommands {
     private static final String KUBECONFIG =
             """
@@ -19,21 +19,27 @@ public final class ClientCommands {
             TIME is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC 3339, the
             output of date), an age (10m, 2h30m, 1d, '10 minutes ago'), a revision, the
             name of a change, now or oldest.
+            With --endpoints, the command works on one KEY of a store instead of objects.
+            In a key, \\xNN stands for a byte.
             * -n --namespace NAME  Namespace (default: that of the context).
             * -A --all-namespaces  Include all namespaces and cluster-scoped objects.
+            * --prefix  With --endpoints, include all keys that begin with KEY.
             """
-                    + KUBECONFIG;
+                    + KUBECONFIG
+                    + StoreCommands.ENDPOINTS;
 
     private static final CommandSpec LOG =
             new CommandSpec(
                     "log [TYPE[/NAME]...]",
-                    "List who changed which objects, and when",
+                    "List who changed which objects or keys, and when",
                     """
                     The newest change comes first. Deleted objects are included.
                     $ leme log deploy/web
                     $ leme log deploy --no-status
                     $ leme log -A --since 10m
                     $ leme log --since 14:00 --until 14:05 -o json
+                    $ leme log /app/ --prefix -f --endpoints 127.0.0.1:2379
+                    * -f --follow  List the oldest change first, and keep printing new ones.
                     * --since TIME  List only changes after this time.
                     * --until TIME  List only changes up to this time.
                     * --limit N
@@ -48,15 +54,17 @@ public final class ClientCommands {
     private static final CommandSpec GET =
             new CommandSpec(
                     "get [TYPE[/NAME]...]",
-                    "Show objects as they were at an earlier time",
+                    "Show objects or keys as they were at an earlier time",
                     """
                     $ leme get pods -A --at 14:05
                     $ leme get deploy,pods -l app=web --at 10m -o wide
                     $ leme get configmap/settings --at 1042 -o yaml
-                    * --at TIME = now  Time at which to read the objects.
+                    $ leme get /app/config --at 10m --endpoints 127.0.0.1:2379
+                    * --at TIME = now  Time at which to read.
                     * -l --selector LABELS  Label selector, such as app=web,tier!=test.
                     * --field-selector FIELDS  Field selector, such as status.phase=Running.
-                    * -o --output table|wide|yaml|json|name = table  Output format.
+                    * -o --output table|wide|yaml|json|name|raw = table
+                        Output format; yaml is for objects, and raw is the value of a key.
                     * --no-headers  Omit the column headers.
                     --show-managed-fields  Keep managedFields in YAML and JSON.
                     """
@@ -65,11 +73,12 @@ public final class ClientCommands {
     private static final CommandSpec DIFF =
             new CommandSpec(
                     "diff [TYPE[/NAME]...]",
-                    "Compare objects at two points in time",
+                    "Compare objects or keys at two points in time",
                     """
                     $ leme diff deploy/web --since 14:05
                     $ leme diff configmaps --since 1h --until 30m
                     $ leme diff -A --since 'yesterday 18:00'
+                    $ leme diff /app/ --prefix --endpoints 127.0.0.1:2379
                     * --since --from TIME = 10m  The earlier time.
                     * --until --to TIME = now  The later time.
                     * -o --output text|json = text  Output format.
@@ -79,15 +88,17 @@ public final class ClientCommands {
     private static final CommandSpec UNDO =
             new CommandSpec(
                     "undo [TYPE[/NAME]...]",
-                    "Revert a change to an object",
+                    "Revert a change to an object or to keys",
                     """
                     Shows the plan and asks for confirmation. By default, reverts the fields of the
                     last change that is not a status update, heartbeat or controller bookkeeping.
                     $ leme undo deploy/web
                     $ leme undo --change 1042.0
                     $ leme undo cm/settings --at 14:05 --dry-run
-                    * --change NAME  Change to revert, as listed by leme log.
-                    * --at --to TIME  Restore the object to its state at this time.
+                    $ leme undo /app/ --prefix --at 10m --endpoints 127.0.0.1:2379
+                    * --change NAME  Change to revert, as listed by leme log. For keys, a revision
+                        names all of its changes.
+                    * --at --to TIME  Restore the state of this time.
                     * --dry-run  Show and validate the plan, but write nothing.
                     * -y --yes  Do not ask for confirmation. Required without a terminal.
                     * --force  Overwrite later changes to the same fields, and accept the risks that

@@ -33,7 +33,7 @@ public final class HistoryClient {
         return moment.contains(":") && !revision.equals(revision("now")) ? moment : revision;
     }
 
-    private String revision(String moment) {
+    public String revision(String moment) {
         return moment(moment).path("revision").asText();
     }
 

@@ -20,6 +20,11 @@ public final class Documents {
         Printable.json(text).lines().map(Documents::asInKubectl).forEach(out::line);
     }
 
+    /// One line of a stream of objects, with the fields in their own order.
+    public static void jsonLine(JsonNode document, Output out) {
+        out.line(Printable.json(new String(JsonText.compact(document), StandardCharsets.UTF_8)));
+    }
+
     /// kubectl indents by four spaces, and has none within an empty object or list.
     private static String asInKubectl(String line) {
         return " ".repeat(line.length() - line.stripLeading().length())

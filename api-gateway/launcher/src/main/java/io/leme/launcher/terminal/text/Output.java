@@ -1,18 +1,16 @@
 package io.leme.launcher.terminal.text;
 
-import java.io.BufferedWriter;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /// A buffered stream of text in UTF-8. Unlike a `PrintStream` it fails when nobody reads any more,
 /// so that a command ends with its pipe.
 public final class Output {
-    private final Writer writer;
+    private final OutputStream stream;
     private final boolean coloured;
 
     /// The stream does not take more text.
@@ -30,7 +28,7 @@ public final class Output {
     }
 
     public Output(OutputStream stream, boolean coloured) {
-        this.writer = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
+        this.stream = new BufferedOutputStream(stream);
         this.coloured = coloured;
     }
 
@@ -41,8 +39,12 @@ public final class Output {
 
     /// Writes a text as it is.
     public void print(String text) {
+        write(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void write(byte[] bytes) {
         try {
-            writer.write(text);
+            stream.write(bytes);
         } catch (IOException e) {
             throw new ClosedException(e);
         }
@@ -55,7 +57,7 @@ public final class Output {
 
     public void flush() {
         try {
-            writer.flush();
+            stream.flush();
         } catch (IOException e) {
             throw new ClosedException(e);
         }

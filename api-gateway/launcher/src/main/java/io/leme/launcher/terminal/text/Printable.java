@@ -36,7 +36,7 @@ public final class Printable {
         return escaped.toString();
     }
 
-    private static boolean isUnsafe(int character) {
+    public static boolean isUnsafe(int character) {
         int type = Character.getType(character);
         return type == Character.CONTROL
                 || type == Character.FORMAT

@@ -5,16 +5,57 @@ import io.leme.client.LemeClientBuilder;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.TlsMaterial;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Terminal;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// etcdctl's flags that select the store and the user. Each overrides its variable `ETCDCTL_NAME`.
 public record EndpointOptions(CommandLine line) {
     /// As etcdctl's `--command-timeout`.
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final List<String> OF_GATEWAY =
+            List.of("--kubeconfig", "--context", "--as", "--as-group");
+    private static final List<String> OF_STORE =
+            List.of("--endpoints", "--cacert", "--cert", "--key", "--user", "--password");
+
+    /// Whether a command is meant for a store rather than a gateway. Flags prevail over variables,
+    /// and `KUBECONFIG` over `ETCDCTL_ENDPOINTS`: `leme env` sets both.
+    ///
+    /// @param gatewayFlags the command's own flags that need a gateway
+    /// @param storeFlags those that need a store
+    /// @throws UsageException if the flags contradict each other, or the store has no URL
+    public boolean selectsStore(
+            Terminal terminal, List<String> gatewayFlags, List<String> storeFlags) {
+        Optional<String> ofGateway = firstGiven(OF_GATEWAY, gatewayFlags);
+        Optional<String> ofStore = firstGiven(OF_STORE, storeFlags);
+        if (ofStore.isEmpty()) {
+            return ofGateway.isEmpty()
+                    && terminal.environment().getOrDefault("KUBECONFIG", "").isEmpty()
+                    && namesStore(terminal);
+        }
+        ofGateway.ifPresent(flag -> line.exclude(flag, ofStore.get()));
+        if (!namesStore(terminal)) {
+            throw new UsageException(ofStore.get() + " needs the URL of a member in --endpoints");
+        }
+        return true;
+    }
+
+    /// Whether the command line has one of etcdctl's flags.
+    public boolean isGiven() {
+        return OF_STORE.stream().anyMatch(line::isGiven);
+    }
+
+    private Optional<String> firstGiven(List<String> common, List<String> own) {
+        return Stream.concat(common.stream(), own.stream())
+                .filter(line.given()::contains)
+                .findFirst();
+    }
 
     /// Whether the command line or the environment names a store.
     public boolean namesStore(Terminal terminal) {
@@ -23,12 +64,13 @@ public record EndpointOptions(CommandLine line) {
 
     /// @throws TerminalFailure if an option is unusable
     public LemeClient connect(Terminal terminal) {
-        // Each member scans its own space, so one of them is asked each time.
+        // Each member scans its own space, and has the revisions that it has reported, so
+        // the same one is asked each time.
         LemeClientBuilder builder =
                 LemeClient.builder()
                         .policy(EndpointPolicy.STICKY)
                         .requestTimeout(REQUEST_TIMEOUT)
-                        .userAgent("leme-top");
+                        .userAgent("leme-" + line.command().name());
         try {
             builder.endpoints(value("--endpoints", terminal).orElseThrow().split(",", -1));
         } catch (IllegalArgumentException invalid) {

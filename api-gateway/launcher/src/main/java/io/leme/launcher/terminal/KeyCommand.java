@@ -1,0 +1,129 @@
+package io.leme.launcher.terminal;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
+import io.leme.client.history.Location;
+import io.leme.client.history.Moment;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyRange;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
+import io.leme.common.time.HumanTime;
+import io.leme.gateway.history.diff.DiffLimits;
+import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.key.EscapedBytes;
+import io.leme.launcher.terminal.key.KeyDocuments;
+import io.leme.launcher.terminal.key.KeyTransition;
+import io.leme.launcher.terminal.key.SelectedKeys;
+import io.leme.launcher.terminal.text.Terminal;
+import io.leme.launcher.terminal.top.EndpointOptions;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// A command that calls a store about one key or prefix.
+abstract class KeyCommand {
+    private static final List<String> OF_OBJECTS =
+            List.of(
+                    "--namespace",
+                    "--all-namespaces",
+                    "--heartbeats",
+                    "--no-status",
+                    "--selector",
+                    "--field-selector",
+                    "--show-managed-fields");
+
+    final CommandLine line;
+    final Terminal terminal;
+    final ChangePrinter printer;
+    private final ByteSequence key;
+    private final boolean isPrefix;
+
+    KeyCommand(CommandLine line, Terminal terminal) {
+        this.line = line;
+        this.terminal = terminal;
+        this.printer = new ChangePrinter(terminal, false);
+        this.isPrefix = line.isOn("--prefix");
+        List<String> words = line.operands();
+        if (words.size() != 1 || (words.getFirst().isEmpty() && !isPrefix)) {
+            throw new UsageException("name one key, or one prefix with --prefix ('' for all keys)");
+        }
+        this.key = EscapedBytes.parse(words.getFirst());
+    }
+
+    /// A variable alone does not divert a line that only a gateway can serve.
+    static boolean isSelected(CommandLine line, Terminal terminal) {
+        var endpoints = new EndpointOptions(line);
+        return endpoints.selectsStore(terminal, OF_OBJECTS, List.of("--prefix"))
+                && (line.operands().size() == 1 || endpoints.isGiven() || line.isGiven("--prefix"));
+    }
+
+    /// @throws TerminalFailure to end with its message
+    abstract void run(SelectedKeys keys) throws InterruptedException;
+
+    final void connectAndRun() throws InterruptedException {
+        try (LemeClient client = new EndpointOptions(line).connect(terminal)) {
+            run(new SelectedKeys(client, isPrefix ? KeyRange.prefix(key) : KeyRange.single(key)));
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.UNIMPLEMENTED) {
+                throw new TerminalFailure(
+                        "the store has no History service: it is etcd, or an older release",
+                        "Follow it with 'leme store --follow', and name the follower in --endpoints.");
+            }
+            throw new TerminalFailure(
+                    failure.text(),
+                    failure.is(ErrorReason.PERMISSION_DENIED)
+                            ? "You need a role that may read " + subject() + "."
+                            : "");
+        }
+    }
+
+    /// Such as `the key '/a'`.
+    final String subject() {
+        return (isPrefix ? "the prefix '" : "the key '") + EscapedBytes.key(key) + "'";
+    }
+
+    /// The moment that a flag names; empty if it is before the history.
+    final Optional<Moment> locate(String flag, SelectedKeys keys) {
+        return keys.locate(TypedMoment.name(line, flag, terminal::clock));
+    }
+
+    /// @throws TerminalFailure if the moment is before the history
+    final Moment moment(String flag, SelectedKeys keys) {
+        return locate(flag, keys).orElseThrow(() -> tooOld(flag, keys));
+    }
+
+    final TerminalFailure tooOld(String flag, SelectedKeys keys) {
+        return new TerminalFailure(
+                line.nameOf(flag) + ": the history does not reach back to " + line.text(flag),
+                beginning(keys.bounds()));
+    }
+
+    final String beginning(Location bounds) {
+        String text = "The history begins at " + describe(bounds.oldest()) + ".";
+        Moment stamped = bounds.oldestStamped();
+        if (bounds.oldest().time() != null) {
+            return text;
+        }
+        return text
+                + (stamped == null ? " Its revisions" : " Revisions before " + describe(stamped))
+                + " have no time: name them by number.";
+    }
+
+    final String describe(Moment moment) {
+        Instant time = moment.time();
+        String revision = "revision " + moment.revision();
+        return time == null
+                ? revision
+                : HumanTime.format(time, terminal.clock().getZone()) + " (" + revision + ")";
+    }
+
+    final void printDifferences(KeyTransition transition, DiffLimits limits) {
+        ObjectNode json = KeyDocuments.differences(transition, limits);
+        terminal.out().line(printer.subject(json));
+        printer.differences(json);
+    }
+}

@@ -1,0 +1,160 @@
+package io.leme.launcher.terminal.key;
+
+import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
+import io.leme.client.history.Change;
+import io.leme.client.history.ChangesQuery;
+import io.leme.client.history.Location;
+import io.leme.client.history.Locator;
+import io.leme.client.history.Moment;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.KeyValue;
+import io.leme.client.kv.RangeOptions;
+import io.leme.client.kv.RangeResult;
+import io.leme.launcher.terminal.api.TerminalFailure;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the past of a key or a range in pages. All methods throw [StoreException].
+public record SelectedKeys(LemeClient client, KeyRange range) {
+    private static final int FIRST_PAGE_KEYS = 32;
+    private static final int MAX_PAGE_KEYS = 5000;
+    private static final int PAGE_BYTES = 4 << 20;
+
+    /// The oldest and the newest revision of the store.
+    public Location bounds() {
+        return client.history().locate(Locator.newest());
+    }
+
+    /// @param moment `now`, `oldest`, a revision, or a time in RFC 3339
+    /// @return empty if it is compacted, or before the first revision that has a time
+    public Optional<Moment> locate(String moment) {
+        try {
+            return Optional.ofNullable(
+                    switch (moment) {
+                        case "now" -> bounds().newest();
+                        case "oldest" -> bounds().oldest();
+                        default -> client.history().locate(locator(moment)).found();
+                    });
+        } catch (StoreException failure) {
+            if (failure.is(ErrorReason.COMPACTED)) {
+                return Optional.empty();
+            }
+            throw failure;
+        }
+    }
+
+    private static Locator locator(String moment) {
+        if (moment.contains(":")) {
+            Instant time = Instant.parse(moment);
+            return Locator.time(time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time);
+        }
+        // The store would take 0 for the newest revision.
+        if (!moment.matches("[1-9]\\d{0,17}")) {
+            throw new TerminalFailure(moment + " is not a revision");
+        }
+        return Locator.revision(Long.parseLong(moment));
+    }
+
+    public ChangesQuery changes() {
+        return ChangesQuery.of(range);
+    }
+
+    /// Fetches each page when the stream reaches it.
+    public Stream<Change> read(ChangesQuery query) {
+        return Stream.iterate(
+                        client.history().changes(query),
+                        Objects::nonNull,
+                        page ->
+                                page.next() == null
+                                        ? null
+                                        : client.history().changes(query.startingAt(page.next())))
+                .flatMap(page -> page.changes().stream());
+    }
+
+    /// Passes on the keys of a revision in their order.
+    public void readAt(long revision, Consumer<KeyValue> reader) {
+        var keys = new Pages(this, revision);
+        while (keys.peek() != null) {
+            reader.accept(keys.take());
+        }
+    }
+
+    /// Passes on the keys whose values or leases differ between two revisions, in their order.
+    public void compare(long from, long to, Consumer<KeyTransition> reader) {
+        var earlier = new Pages(this, from);
+        var later = new Pages(this, to);
+        while (true) {
+            ByteSequence left = earlier.peek();
+            ByteSequence right = later.peek();
+            ByteSequence key =
+                    left == null || (right != null && right.compareTo(left) < 0) ? right : left;
+            if (key == null) {
+                return;
+            }
+            var transition =
+                    new KeyTransition(
+                            key,
+                            key.equals(left) ? earlier.take() : null,
+                            key.equals(right) ? later.take() : null);
+            if (transition.differs()) {
+                reader.accept(transition);
+            }
+        }
+    }
+
+    /// A range has no limit in bytes, so the size of each page follows from the one before.
+    private static final class Pages {
+        private final LemeClient client;
+        private final RangeOptions options;
+        private final Deque<KeyValue> page = new ArrayDeque<>();
+        private @Nullable KeyRange rest;
+        private long limit = FIRST_PAGE_KEYS;
+
+        Pages(SelectedKeys keys, long revision) {
+            this.client = keys.client;
+            this.options = RangeOptions.standard().withRevision(revision).withSerializable(true);
+            this.rest = keys.range;
+        }
+
+        /// The next key; null at the end.
+        @Nullable ByteSequence peek() {
+            while (page.isEmpty() && rest != null) {
+                fetch(rest);
+            }
+            return page.isEmpty() ? null : page.element().key();
+        }
+
+        KeyValue take() {
+            return page.remove();
+        }
+
+        private void fetch(KeyRange keys) {
+            try {
+                RangeResult result = client.kv().range(keys, options.withLimit(limit));
+                page.addAll(result.kvs());
+                rest = result.more() ? keys.after(page.getLast().key()) : null;
+                long bytes = page.stream().mapToLong(each -> KeyTransition.bytes(each)).sum();
+                limit =
+                        Math.clamp(
+                                limit * PAGE_BYTES / (bytes + 1),
+                                1,
+                                Math.min(2 * limit, MAX_PAGE_KEYS));
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.RESOURCE_EXHAUSTED || limit == 1) {
+                    throw failure;
+                }
+                limit = 1;
+            }
+        }
+    }
+}
