@@ -20,6 +20,7 @@ import io.leme.launcher.terminal.key.KeyTransition;
 import io.leme.launcher.terminal.key.SelectedKeys;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.launcher.terminal.top.EndpointOptions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,9 @@ abstract class KeyCommand {
                     "--selector",
                     "--field-selector",
                     "--show-managed-fields");
+
+    /// Longer than a store's own timeout, whose error says more.
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
 
     final CommandLine line;
     final Terminal terminal;
@@ -65,13 +69,13 @@ abstract class KeyCommand {
     abstract void run(SelectedKeys keys) throws InterruptedException;
 
     final void connectAndRun() throws InterruptedException {
-        try (LemeClient client = new EndpointOptions(line).connect(terminal)) {
+        try (LemeClient client = new EndpointOptions(line).connect(terminal, REQUEST_TIMEOUT)) {
             run(new SelectedKeys(client, isPrefix ? KeyRange.prefix(key) : KeyRange.single(key)));
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
                 throw new TerminalFailure(
                         "the store has no History service: it is etcd, or an older release",
-                        "Follow it with 'leme store --follow', and name the follower in --endpoints.");
+                        "Follow it with 'leme store --follow', and query the follower.");
             }
             throw new TerminalFailure(
                     failure.text(),

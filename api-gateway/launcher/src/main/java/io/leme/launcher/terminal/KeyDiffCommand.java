@@ -33,7 +33,9 @@ final class KeyDiffCommand extends KeyCommand {
         }
         keys.compare(since.revision(), until.revision(), this::print);
         if (!found) {
-            terminal.note("No differences in " + subject() + " since " + describe(since) + ".");
+            terminal.note(
+                    "No differences in %s from %s to %s."
+                            .formatted(subject(), describe(since), describe(until)));
         }
     }
 

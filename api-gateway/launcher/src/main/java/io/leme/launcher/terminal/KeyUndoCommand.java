@@ -50,8 +50,9 @@ final class KeyUndoCommand extends KeyCommand {
         String again = "run the command with " + fixed + " to plan what is left.";
         if (transactions.count() > 1) {
             terminal.note(
-                    "Warning: the undo is not atomic, because it needs %d transactions. If it stops, %s"
-                            .formatted(transactions.count(), again));
+                    "Warning: the undo is not atomic, because it needs %d transactions."
+                            .formatted(transactions.count()));
+            terminal.note("If it stops, " + again);
         }
         String outcome = count(plan.steps().size()) + " reverted";
         if (dryRun) {
@@ -128,7 +129,8 @@ final class KeyUndoCommand extends KeyCommand {
                 plan.withEndedLease(),
                 force
                         ? "the leases of these keys have ended, so they get none and never expire:"
-                        : "these keys are left out, because their leases have ended (--force restores them without one):");
+                        : "these keys are left out, because their leases have ended"
+                                + " (--force restores them without one):");
         warn(plan.conflicts(), "these keys have changed again since:");
         terminal.out().flush();
         if (steps.isEmpty()) {

@@ -157,7 +157,7 @@ class KeyCommandsTest {
     }
 
     @Test
-    void largeValuesAreReadInPagesAndWrittenInSeveralTransactions() {
+    void largeValuesAreWrittenInSeveralTransactions() {
         for (int i = 0; i < 6; i++) {
             put("/heavy/" + i, "x".repeat(900_000));
         }
@@ -305,8 +305,8 @@ class KeyCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "log k --prefix -n shop, --namespace and --prefix exclude each other",
-        "get k --user a:b -l app, --selector and --user exclude each other",
+        "log k --prefix -n shop, -n and --prefix exclude each other",
+        "get k --user a:b -l app, -l and --user exclude each other",
         "log k --prefix --endpoints=, needs the URL of a member",
         "log k -f --until 1m, exclude each other",
         "undo --prefix, name one key",

@@ -108,21 +108,23 @@ public final class KeyDocuments {
         return json;
     }
 
-    /// Null unless the value is exactly one JSON object.
+    /// Null unless the value is exactly one JSON object whose fields can be compared.
     private static @Nullable JsonNode fields(@Nullable KeyValue version) {
         if (version == null || !version.value().startsWith(ByteSequence.utf8("{"))) {
             return null;
         }
         try (JsonParser parser = JsonText.parser(version.value().array())) {
             while (parser.nextToken() != null && !parser.getParsingContext().inRoot()) {
-                if (parser.getParsingContext().getNestingDepth() > MAX_JSON_DEPTH) {
+                if (parser.getParsingContext().getNestingDepth() > MAX_JSON_DEPTH
+                        || (parser.currentToken().isNumeric()
+                                && Double.isInfinite(Double.parseDouble(parser.getText())))) {
                     return null;
                 }
             }
             return parser.nextToken() == null
                     ? JsonText.parseStored(version.value().array())
                     : null;
-        } catch (IOException | NumberFormatException _) {
+        } catch (IOException _) {
             return null;
         }
     }

@@ -22,9 +22,10 @@ public record KeyTransition(ByteSequence key, @Nullable KeyValue before, @Nullab
 
     /// Whether the states differ in more than their revisions.
     boolean differs() {
-        return before == null || after == null
-                ? before != null || after != null
-                : !before.value().equals(after.value()) || before.lease() != after.lease();
+        if (before == null || after == null) {
+            return before != null || after != null;
+        }
+        return !before.value().equals(after.value()) || before.lease() != after.lease();
     }
 
     long bytes() {

@@ -5,6 +5,7 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.history.Change;
+import io.leme.client.history.ChangesPage;
 import io.leme.client.history.ChangesQuery;
 import io.leme.client.history.Location;
 import io.leme.client.history.Locator;
@@ -72,13 +73,13 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
     /// Fetches each page when the stream reaches it.
     public Stream<Change> read(ChangesQuery query) {
         return Stream.iterate(
-                        client.history().changes(query),
-                        Objects::nonNull,
+                        Optional.of(client.history().changes(query)),
+                        Optional::isPresent,
                         page ->
-                                page.next() == null
-                                        ? null
-                                        : client.history().changes(query.startingAt(page.next())))
-                .flatMap(page -> page.changes().stream());
+                                page.map(ChangesPage::next)
+                                        .map(query::startingAt)
+                                        .map(client.history()::changes))
+                .flatMap(page -> page.orElseThrow().changes().stream());
     }
 
     /// Passes on the keys of a revision in their order.
@@ -104,8 +105,8 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
             var transition =
                     new KeyTransition(
                             key,
-                            key.equals(left) ? earlier.take() : null,
-                            key.equals(right) ? later.take() : null);
+                            Objects.equals(key, left) ? earlier.take() : null,
+                            Objects.equals(key, right) ? later.take() : null);
             if (transition.differs()) {
                 reader.accept(transition);
             }

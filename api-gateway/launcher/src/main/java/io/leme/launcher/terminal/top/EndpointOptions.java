@@ -64,12 +64,16 @@ public record EndpointOptions(CommandLine line) {
 
     /// @throws TerminalFailure if an option is unusable
     public LemeClient connect(Terminal terminal) {
+        return connect(terminal, REQUEST_TIMEOUT);
+    }
+
+    public LemeClient connect(Terminal terminal, Duration requestTimeout) {
         // Each member scans its own space, and has the revisions that it has reported, so
         // the same one is asked each time.
         LemeClientBuilder builder =
                 LemeClient.builder()
                         .policy(EndpointPolicy.STICKY)
-                        .requestTimeout(REQUEST_TIMEOUT)
+                        .requestTimeout(requestTimeout)
                         .userAgent("leme-" + line.command().name());
         try {
             builder.endpoints(value("--endpoints", terminal).orElseThrow().split(",", -1));
