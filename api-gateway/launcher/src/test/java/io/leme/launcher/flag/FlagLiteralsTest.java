@@ -22,7 +22,7 @@ class FlagLiteralsTest {
     @ParameterizedTest
     @CsvSource({
         "raft-store/config, store/config, store",
-        "raft-store/server, store/cli/snapshot, (snapshot|import) .*",
+        "raft-store/server, store/cli/snapshot, (snapshot|import) .*|promote",
         "api-gateway/launcher, launcher/flag, up|gateway",
         "api-gateway/launcher, launcher/terminal, log|get|diff|undo|top"
     })

@@ -43,13 +43,8 @@ public record FollowSettings(
     static Optional<FollowSettings> of(
             FlagValues values, MemberSettings.Urls urls, MemberSettings.Security security) {
         if (values.given("--follow").isEmpty()) {
-            Stream.of(
-                            "--follow-forward-writes",
-                            "--follow-cacert",
-                            "--follow-cert",
-                            "--follow-key",
-                            "--follow-user",
-                            "--follow-password")
+            // Not the user and the password, because a warning shows the value.
+            Stream.of("--follow-forward-writes", "--follow-cacert", "--follow-cert", "--follow-key")
                     .forEach(flag -> values.warnNoEffect(flag, "there is no --follow"));
             return Optional.empty();
         }

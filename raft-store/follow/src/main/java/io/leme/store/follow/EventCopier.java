@@ -171,7 +171,11 @@ final class EventCopier {
     private void compareRegularly() {
         while (true) {
             Waits.pause(loop.untilComparison());
-            if (replica.entries.until(replica.parts.state()::isComplete, POLL_INTERVAL)) {
+            if (replica.entries.until(
+                    () ->
+                            replica.parts.state().isComplete()
+                                    && replica.state().phase() == Phase.FOLLOWING,
+                    POLL_INTERVAL)) {
                 compareHashes(0);
             }
         }
@@ -180,11 +184,12 @@ final class EventCopier {
     /// The alarm holds back the new snapshot, because the source may be the one that is damaged.
     private void compareHashes(long revision) {
         hashing = true;
+        loop.comparing();
         try {
             LOG.info(
                     "the keys equal those of the source at revision {}",
                     comparison.compareHashes(revision));
-            loop.compared();
+            loop.comparisons.increment();
         } catch (FollowException.Diverged different) {
             if (isCurrent()) {
                 LOG.error("{}; raising a CORRUPT alarm", different.getMessage());

@@ -113,8 +113,9 @@ final class FollowSession {
     }
 
     private FollowState attach(FollowState state, FollowState.Source origin) {
+        // Only a new source gets a new series of fences, so that a late one is still removed.
         Fence fence =
-                state.isFollower()
+                replica.hasSameEndpoints()
                         ? state.fence()
                         : Fence.initial(replica.parts.random().nextLong());
         return state.withSource(origin).withSession(id).withFence(fence);

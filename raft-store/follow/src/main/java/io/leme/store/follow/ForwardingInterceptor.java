@@ -85,6 +85,8 @@ final class ForwardingInterceptor implements ServerInterceptor {
                     "grpc.health.v1.Health/List",
                     "grpc.health.v1.Health/Watch");
 
+    private static final int FEW_VALUES = 8;
+
     private final Replica replica;
     private final CallRouter router;
     private final BooleanSupplier hasData;
@@ -206,7 +208,8 @@ final class ForwardingInterceptor implements ServerInterceptor {
             return response;
         }
         Command command = commandOf(request);
-        boolean large = command instanceof TxnOperation operation && mayReturnMany(operation);
+        boolean large =
+                command instanceof TxnOperation operation && returnedValues(operation) > FEW_VALUES;
         if (large) {
             Waits.acquire(largeResponses);
         }
@@ -221,15 +224,19 @@ final class ForwardingInterceptor implements ServerInterceptor {
         }
     }
 
-    private static boolean mayReturnMany(TxnOperation operation) {
+    /// The most values in the response, or more than [#FEW_VALUES] if that is not known.
+    private static int returnedValues(TxnOperation operation) {
+        int many = FEW_VALUES + 1;
         return switch (operation) {
-            case Put _ -> false;
-            case DeleteRange delete -> delete.prevKv() && !delete.range().isSingle();
+            case Put put -> put.prevKv() ? 1 : 0;
+            case DeleteRange delete when !delete.prevKv() -> 0;
+            case DeleteRange delete -> delete.range().isSingle() ? 1 : many;
             case Range range ->
-                    !range.range().isSingle() && !range.countOnly() && range.limit() != 1;
+                    range.range().isSingle() || range.countOnly() || range.limit() == 1 ? 1 : many;
             case Transaction txn ->
                     Stream.concat(txn.success().stream(), txn.failure().stream())
-                            .anyMatch(ForwardingInterceptor::mayReturnMany);
+                            .mapToInt(ForwardingInterceptor::returnedValues)
+                            .sum();
         };
     }
 

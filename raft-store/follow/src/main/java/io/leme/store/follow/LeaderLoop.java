@@ -91,7 +91,9 @@ final class LeaderLoop implements Runnable {
         int imports = failedImports;
         try (var source = new SourceMember(replica.settings, endpoint)) {
             FollowState state = replica.state();
-            if (state.isCurrentCopy() && !replica.parts.state().alarms().isEmpty()) {
+            if (state.isCurrentCopy()
+                    && replica.parts.state().alarms().stream()
+                            .anyMatch(alarm -> alarm.kind() == Alarm.Kind.NO_SPACE)) {
                 // Nothing else can free space on a follower.
                 new MetadataPoller(replica, source, state.session()).compact(compactionLimit);
             }
@@ -192,9 +194,9 @@ final class LeaderLoop implements Runnable {
         logged.clear();
     }
 
-    void compared() {
+    /// One that fails counts too, so that a source that it overloads gets a rest.
+    void comparing() {
         comparedNanos = OptionalLong.of(replica.nanos());
-        comparisons.increment();
     }
 
     Duration untilComparison() {

@@ -5,6 +5,7 @@ import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.cache.LatestVersionCache;
 import io.leme.store.mvcc.range.KeyCounter;
+import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;
@@ -127,6 +128,9 @@ final class Mutation {
     /// A key that this revision has created was never visible, and has no lifetime.
     private void endLifetime(Bytes key) {
         StoredVersion last = before(key);
+        if (last == null && firstSub > 0) {
+            last = new KeyReader(rows).superseded(key, revision);
+        }
         if (last != null) {
             LifetimeRow.append(rows, key, last.create(), revision);
         }
