@@ -13,6 +13,7 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.common.time.HumanTime;
 import io.leme.gateway.history.diff.DiffLimits;
+import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.key.EscapedBytes;
 import io.leme.launcher.terminal.key.KeyDocuments;
@@ -58,11 +59,14 @@ abstract class KeyCommand {
         this.key = EscapedBytes.parse(words.getFirst());
     }
 
-    /// A variable alone does not divert a line that only a gateway can serve.
+    /// A variable alone does not divert a line from a kubeconfig, because `pods` is a valid key
+    /// too.
     static boolean isSelected(CommandLine line, Terminal terminal) {
         var endpoints = new EndpointOptions(line);
         return endpoints.selectsStore(terminal, OF_OBJECTS, List.of("--prefix"))
-                && (line.operands().size() == 1 || endpoints.isGiven() || line.isGiven("--prefix"));
+                && (ClusterOptions.defaultFile(terminal).isEmpty()
+                        || endpoints.isGiven()
+                        || line.isGiven("--prefix"));
     }
 
     /// @throws TerminalFailure to end with its message

@@ -19,6 +19,8 @@ import io.leme.client.kv.Txn;
 import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.terminal.TestTerminal.Printed;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -317,7 +319,7 @@ class KeyCommandsTest {
         "get k --at 99999999999999999999, is not a revision",
         "get k --at 999999, future revision",
         "undo k --change 0, neither a change",
-        "undo --change 2.0, kubeconfig",
+        "undo --change 2.0, name one key",
         "get pods -A, kubeconfig"
     })
     void aMistakeIsNamed(String line, String message) {
@@ -357,5 +359,14 @@ class KeyCommandsTest {
         return kv.range(KeyRange.prefix(utf8(prefix)), RangeOptions.standard()).kvs().stream()
                 .map(each -> each.value().toUtf8())
                 .toList();
+    }
+
+    @Test
+    void theVariableOfEtcdctlDoesNotOverrideADefaultKubeconfig(@TempDir Path home)
+            throws IOException {
+        Files.writeString(Files.createDirectory(home.resolve(".kube")).resolve("config"), "{}");
+
+        assertThat(terminal.with("HOME", home.toString()).failure("get pods"))
+                .contains("kubeconfig");
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// kubectl's flags that select the server and the user.
@@ -53,16 +54,22 @@ public record ClusterOptions(CommandLine line) {
             }
             return files;
         }
-        String home = terminal.environment().getOrDefault("HOME", System.getProperty("user.home"));
-        return Stream.of(
-                        Path.of(home, ".kube", "config"), directory.resolve("leme-data/kubeconfig"))
-                .filter(Files::exists)
-                .findFirst()
+        return defaultFile(terminal)
                 .map(List::of)
                 .orElseThrow(() ->
                         new TerminalFailure(
                                 "there is neither ~/.kube/config nor ./leme-data/kubeconfig",
                                 "Name a file with --kubeconfig or KUBECONFIG, or start"
                                         + " a cluster with 'leme up'."));
+    }
+
+    /// The kubeconfig that is used without a flag or a variable.
+    public static Optional<Path> defaultFile(Terminal terminal) {
+        String home = terminal.environment().getOrDefault("HOME", System.getProperty("user.home"));
+        return Stream.of(
+                        Path.of(home, ".kube", "config"),
+                        terminal.directory().resolve("leme-data/kubeconfig"))
+                .filter(Files::exists)
+                .findFirst();
     }
 }
