@@ -288,9 +288,10 @@ public final class StoreServer implements AutoCloseable {
 
     private Optional<MemberArchive> openArchive() {
         long clusterId = settings.cluster().clusterId();
+        boolean follows = settings.member().follow().isPresent();
         return settings.member()
                 .archive()
-                .map(archive -> resources.add(new MemberArchive(archive, clusterId)));
+                .map(archive -> resources.add(new MemberArchive(archive, clusterId, follows)));
     }
 
     private WatchHub watches(Applier state, FatalErrorHandler halt) {

@@ -1,9 +1,12 @@
 package io.leme.store.server;
 
 import io.leme.store.apply.Applier;
+import io.leme.store.apply.FollowRow;
 import io.leme.store.apply.TimelineRow;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.writer.ArchiveSource;
+import io.leme.store.command.FollowChange;
+import io.leme.store.command.FollowState;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.CommittedEntry;
@@ -39,6 +42,7 @@ final class ArchivedMember implements ArchiveSource {
     private static final long WAIT_SECONDS = 60;
 
     private final long clusterId;
+    private final boolean follows;
     private final RatisNode node;
     private final CommittedLog log;
     private final Applier state;
@@ -46,10 +50,18 @@ final class ArchivedMember implements ArchiveSource {
     private final Path copies;
     private final AtomicLong made = new AtomicLong();
 
+    /// @param follows whether the member has `--follow`
     /// @param copies a directory on the file system of the state; what an earlier run has left in
     ///   it is deleted
-    ArchivedMember(long clusterId, RatisNode node, Applier state, Proposer proposer, Path copies) {
+    ArchivedMember(
+            long clusterId,
+            boolean follows,
+            RatisNode node,
+            Applier state,
+            Proposer proposer,
+            Path copies) {
         this.clusterId = clusterId;
+        this.follows = follows;
         this.node = node;
         this.log = node.committedLog();
         this.state = state;
@@ -97,8 +109,30 @@ final class ArchivedMember implements ArchiveSource {
 
     @Override
     public Optional<Timeline> timeline() {
-        long id = state.timeline();
+        // The phase changes before the applied index does, and the timeline after it.
+        long id = phase() == FollowState.Phase.IMPORTING ? TimelineRow.NONE : state.timeline();
         return id == TimelineRow.NONE ? Optional.empty() : Optional.of(new Timeline(id));
+    }
+
+    @Override
+    public boolean isComplete() {
+        boolean awaitsSnapshot =
+                follows && phase() == FollowState.Phase.NONE && state.revision() == 1;
+        return !awaitsSnapshot && state.follow().isComplete() && state.isComplete();
+    }
+
+    private FollowState.Phase phase() {
+        return state.follow().state().phase();
+    }
+
+    @Override
+    public boolean discardsKeys(CommittedEntry entry) {
+        return entry.envelopes().hasRemaining()
+                && EnvelopeCodec.decode(entry.envelopes().duplicate()).stream()
+                        .flatMap(envelope -> envelope.commands().stream())
+                        .anyMatch(command ->
+                                command instanceof FollowChange.Transition change
+                                        && change.to().phase() == FollowState.Phase.IMPORTING);
     }
 
     @Override
@@ -131,10 +165,14 @@ final class ArchivedMember implements ArchiveSource {
         try {
             LogPosition position = state.checkpoint(directory);
             try (Backend copy = RocksBackend.open(directory)) {
+                if (!FollowRow.read(copy).isComplete()) {
+                    throw new IOException(
+                            "a snapshot or a large revision of the source is arriving");
+                }
                 StatePosition reached = StatePosition.read(copy);
                 return new StateCopy(position, reached.revision(), reached.timeMillis(), directory);
             }
-        } catch (RuntimeException failure) {
+        } catch (IOException | RuntimeException failure) {
             DurableFiles.deleteTree(directory);
             throw failure;
         }

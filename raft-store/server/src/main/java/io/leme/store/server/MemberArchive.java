@@ -32,15 +32,18 @@ public final class MemberArchive implements AutoCloseable {
 
     private final ArchiveSettings settings;
     private final long clusterId;
+    private final boolean follows;
     private final PieceCipher cipher;
     private final Bucket bucket;
 
     /// Does not call the bucket: a member starts while that can't be reached.
     ///
+    /// @param follows whether the member has `--follow`
     /// @throws InvalidSettingsException for a malformed URL or a key that can't be used
-    public MemberArchive(ArchiveSettings settings, long clusterId) {
+    public MemberArchive(ArchiveSettings settings, long clusterId, boolean follows) {
         this.settings = settings;
         this.clusterId = clusterId;
+        this.follows = follows;
         this.cipher = settings.keyFile().map(MemberArchive::cipher).orElse(PieceCipher.NONE);
         try {
             Pieces.requireCompression();
@@ -71,7 +74,12 @@ public final class MemberArchive implements AutoCloseable {
             Metrics metrics) {
         var source =
                 new ArchivedMember(
-                        clusterId, node, state, proposer, root.resolve("archive.outgoing"));
+                        clusterId,
+                        follows,
+                        node,
+                        state,
+                        proposer,
+                        root.resolve("archive.outgoing"));
         var policy =
                 new ArchivePolicy(
                         settings.retention(),

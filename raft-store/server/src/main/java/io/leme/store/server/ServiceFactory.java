@@ -39,6 +39,7 @@ import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.storage.Reader;
+import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.watch.WatchHub;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -210,7 +211,12 @@ public final class ServiceFactory {
                 maintenance,
                 alarms,
                 quota,
-                new SnapshotArchives(state, state, ServiceFactory::database, backupDirectory()));
+                new SnapshotArchives(
+                        state,
+                        state,
+                        RocksBackend::open,
+                        ServiceFactory::database,
+                        backupDirectory()));
     }
 
     private void checkHashes(

@@ -7,6 +7,7 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
 
 /// Turns a state from a snapshot or from another store into the initial state of a new cluster.
@@ -34,7 +35,12 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
 
     /// Changes the state and makes it durable. Users, leases, keys and alarms are kept; members are
     /// removed, and so are a source and a fence.
+    ///
+    /// @throws StorageException if it is the incomplete copy of a follower
     public void run(Backend backend) {
+        if (!FollowRow.read(backend).isComplete()) {
+            throw new StorageException("the state is a follower's incomplete copy of its source");
+        }
         StatePosition before = StatePosition.read(backend);
         long revision = Math.addExact(before.revision(), revisionBump);
         Batch batch = backend.newBatch();

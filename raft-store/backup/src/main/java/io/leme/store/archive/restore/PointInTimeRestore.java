@@ -145,6 +145,7 @@ public final class PointInTimeRestore implements DataDirectoryBuilder.Source {
     }
 
     private void deliver(ReplayedState state, Path directory) throws IOException {
+        state.dropIncompleteRevision();
         log.line("reached " + log.moment(state.position().revision(), state.revisionMillis()));
         state.copyTo(directory);
     }

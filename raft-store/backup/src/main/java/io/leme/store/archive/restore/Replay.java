@@ -61,6 +61,12 @@ final class Replay {
                     "revisions %d to %d have no time; use --at-revision"
                             .formatted(base.revision() + 1, reached.revision()));
         }
+        if (point instanceof RestorePoint.AtRevision(long revision)
+                && reached.revision() > revision) {
+            return refusal(
+                    "a forced promotion has skipped it, and gone on at revision "
+                            + reached.revision());
+        }
         if (hasMetWrongClock()) {
             return refusal(
                     "the entry after revision %d is of %s, from a wrong clock; use --at-revision"
@@ -133,7 +139,7 @@ final class Replay {
                                         && state.applied().index() >= known.run().lastIndex())
                         .isPresent()
                 || (point instanceof RestorePoint.AtRevision(long revision)
-                        && state.position().revision() == revision);
+                        && state.position().revision() >= revision);
     }
 
     /// A jump that the head does not record, as one of an earlier release. Entries after it may

@@ -10,6 +10,8 @@ import io.leme.store.archive.format.SegmentName;
 import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
+import io.leme.store.command.FollowChange;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.CommittedEntry;
@@ -36,6 +38,10 @@ import java.util.stream.Stream;
 final class ReplayedState implements AutoCloseable {
     private final Path root;
     private final Path current;
+
+    /// A checkpoint from before the revision that a follower has last received in parts.
+    private final Path whole;
+
     private final BackendFactory backends;
     private final Results results = new Results();
     private Applier applier;
@@ -43,6 +49,7 @@ final class ReplayedState implements AutoCloseable {
     private ReplayedState(Path root, BackendFactory backends) {
         this.root = root;
         this.current = new StateDirectory(root).current();
+        this.whole = root.resolve("whole");
         this.backends = backends;
         this.applier = new Applier(root, backends, results);
     }
@@ -116,7 +123,32 @@ final class ReplayedState implements AutoCloseable {
     }
 
     void apply(CommittedEntry entry) {
+        if (applier.follow().state().isFollower()
+                && applier.follow().isComplete()
+                && commands(envelopes(entry)).anyMatch(ReplayedState::isPart)) {
+            DurableFiles.deleteTree(whole);
+            applier.checkpoint(whole);
+        }
         entry.applyTo(applier);
+    }
+
+    private static boolean isPart(Command command) {
+        return command instanceof FollowChange.Copy(_, FollowChange.Events events)
+                && !events.complete();
+    }
+
+    /// Goes back to what clients saw, if only a part of the last revision was applied.
+    void dropIncompleteRevision() {
+        if (!applier.follow().isComplete()) {
+            returnTo(whole);
+        }
+    }
+
+    private void returnTo(Path checkpoint) {
+        applier.close();
+        DurableFiles.deleteTree(current);
+        DurableFiles.move(checkpoint, current);
+        applier = new Applier(root, backends, results);
     }
 
     /// Applies an entry, but none of its commands after the one that makes `revision`.
@@ -126,21 +158,24 @@ final class ReplayedState implements AutoCloseable {
     /// it went too far, its beginning is applied to a checkpoint from before.
     void applyUpTo(CommittedEntry entry, long revision) {
         List<Envelope> envelopes = envelopes(entry);
-        long commands = envelopes.stream().mapToLong(each -> each.commands().size()).sum();
-        if (position().revision() + commands <= revision) {
+        long bound = position().revision();
+        for (Command command : commands(envelopes).toList()) {
+            bound =
+                    command instanceof FollowChange.Copy(_, FollowChange.Events events)
+                            ? bound + events.versions().size()
+                            : bound + 1;
+        }
+        if (bound <= revision) {
             apply(entry);
             return;
         }
         Path before = root.resolve("before");
         applier.checkpoint(before);
         apply(entry);
-        if (position().revision() > revision) {
-            ByteBuffer beginning =
-                    first(results.countUpTo(revision), envelopes, position().timeMillis());
-            applier.close();
-            DurableFiles.deleteTree(current);
-            DurableFiles.move(before, current);
-            applier = new Applier(root, backends, results);
+        long begun = position().revision() + (applier.follow().isComplete() ? 0 : 1);
+        if (begun > revision) {
+            ByteBuffer beginning = upTo(revision, envelopes);
+            returnTo(before);
             applier.apply(entry.position(), beginning);
         }
         DurableFiles.deleteTree(before);
@@ -151,10 +186,22 @@ final class ReplayedState implements AutoCloseable {
         return bytes.hasRemaining() ? EnvelopeCodec.decode(bytes) : List.of();
     }
 
-    /// Encodes the first commands of an entry as an entry of the same time.
-    private static ByteBuffer first(int count, List<Envelope> envelopes, long timeMillis) {
-        List<Command> commands =
-                envelopes.stream().flatMap(each -> each.commands().stream()).limit(count).toList();
+    private static Stream<Command> commands(List<Envelope> envelopes) {
+        return envelopes.stream().flatMap(each -> each.commands().stream());
+    }
+
+    /// Encodes the beginning of the last entry as an entry of the same time.
+    private ByteBuffer upTo(long revision, List<Envelope> envelopes) {
+        int count = results.countUpTo(revision);
+        long timeMillis = position().timeMillis();
+        List<Command> commands = new ArrayList<>(commands(envelopes).limit(count).toList());
+        if (commands.getLast()
+                instanceof FollowChange.Copy(long session, FollowChange.Events events)) {
+            List<KeyVersion> kept =
+                    events.versions().stream().filter(each -> each.revision() <= revision).toList();
+            commands.set(
+                    count - 1, new FollowChange.Copy(session, new FollowChange.Events(kept, true)));
+        }
         List<Author> authors =
                 envelopes.stream().flatMap(each -> each.authors().stream()).limit(count).toList();
         return ByteBuffer.wrap(

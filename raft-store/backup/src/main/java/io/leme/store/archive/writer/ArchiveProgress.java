@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,6 +39,7 @@ public final class ArchiveProgress {
     private volatile long holdLogUntilMillis;
     private volatile boolean restorable = true;
     private volatile @Nullable Head head;
+    private volatile boolean finished;
 
     ArchiveProgress(ArchiveSource source, InstantSource clock, Ticker ticker) {
         this.source = source;
@@ -131,6 +133,15 @@ public final class ArchiveProgress {
         return known != null && known.name().timeline().equals(timeline);
     }
 
+    /// The timeline of the last head that this process has found or written, until [#finished].
+    Optional<Timeline> unfinished() {
+        return Optional.ofNullable(finished ? null : head).map(known -> known.name().timeline());
+    }
+
+    void finished() {
+        finished = true;
+    }
+
     /// Lets the log keep what it keeps now for so long, whatever is archived meanwhile.
     void holdLog(Duration time) {
         holdLogUntilMillis = uptimeMillis() + time.toMillis();
@@ -160,6 +171,7 @@ public final class ArchiveProgress {
     /// The archive has this head.
     void saw(Head latest) {
         head = latest;
+        finished = false;
     }
 
     void wrote(long bytes) {

@@ -44,11 +44,13 @@ final class ArchiveRounds {
     ///
     /// @param last whether the member stops
     void run(boolean last) {
-        if (source.timeline().isEmpty()) {
+        OptionalLong term = source.leaderTerm();
+        boolean finishes = term.isPresent() && archive.progress().unfinished().isPresent();
+        if (source.timeline().isEmpty() && !finishes) {
             // The archive will begin with a base.
             source.log().keepAfter(source.appliedIndex());
         }
-        OptionalLong term = source.leaderTerm();
+
         if (term.isEmpty()) {
             drain();
             follow(last);

@@ -27,8 +27,19 @@ public interface ArchiveSource {
     boolean hasStamps();
 
     /// The timeline that the state names. A state that was restored, or forced to be a new cluster,
-    /// names none.
+    /// names none. Neither does that of a follower from the entry on that discards its keys, even
+    /// before [#appliedIndex] shows that entry.
     Optional<Timeline> timeline();
+
+    /// False while a follower has no complete copy of its source.
+    default boolean isComplete() {
+        return true;
+    }
+
+    /// Whether an entry asks a follower to discard its keys for a new snapshot.
+    default boolean discardsKeys(CommittedEntry entry) {
+        return false;
+    }
 
     /// Makes the state of all members name `next`, if it still names `previous`.
     void beginTimeline(Optional<Timeline> previous, Timeline next) throws IOException;
@@ -39,6 +50,8 @@ public interface ArchiveSource {
     OptionalLong millisOf(CommittedEntry entry);
 
     /// Copies the present state. May be called by several threads.
+    ///
+    /// @throws IOException also if that state is not complete
     StateCopy copyState() throws IOException;
 
     /// @param stampMillis the time of its last entry

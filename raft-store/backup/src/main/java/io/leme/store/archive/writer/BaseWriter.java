@@ -8,6 +8,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -27,6 +28,9 @@ record BaseWriter(ArchiveAccess archive, Timeline timeline) {
     /// @param paced whether the rate is limited
     Written write(boolean paced) throws IOException {
         try (ArchiveSource.StateCopy copy = archive.source().copyState()) {
+            if (!archive.source().timeline().equals(Optional.of(timeline))) {
+                throw new IOException("the state has left the timeline " + timeline);
+            }
             long now = archive.nowMillis();
             long time = Math.max(now, copy.stampMillis());
             var name = new BaseName(timeline, copy.position().index(), copy.revision(), time);

@@ -62,11 +62,18 @@ final class TermWriter {
 
     /// @param last whether the member stops
     void archive(boolean last) throws IOException {
+        Optional<Timeline> named = source.timeline();
+        if (named.isEmpty()) {
+            finish();
+            if (!source.isComplete()) {
+                archive.progress().caughtUp(archive.uptimeMillis());
+                return;
+            }
+        }
         try {
             TimelineWriter current = writer;
-            if (current == null
-                    || !source.timeline().equals(Optional.of(current.name().timeline()))) {
-                current = open();
+            if (current == null || !named.equals(Optional.of(current.name().timeline()))) {
+                current = open(named);
                 writer = current;
                 missingSinceMillis = OptionalLong.empty();
             }
@@ -81,6 +88,34 @@ final class TermWriter {
         }
     }
 
+    /// Writes the rest of the timeline that a follower has left for a new snapshot. That precedes
+    /// the next timeline, which records the last head of this one.
+    private void finish() throws IOException {
+        Optional<Timeline> left = archive.progress().unfinished();
+        if (left.isEmpty()) {
+            return;
+        }
+        var name = new HeadName(left.get(), term);
+        try {
+            if (writer == null) {
+                writer =
+                        Takeover.find(archive, name, written.contains(left.get()))
+                                .map(found -> TimelineWriter.continuing(archive, name, found))
+                                .orElse(null);
+            }
+            if (writer != null) {
+                writer.finish();
+            }
+        } catch (ForeignTimelineException | ChangedArchiveException unusable) {
+            abandon(left.get(), String.valueOf(unusable.getMessage()));
+        }
+        archive.progress().finished();
+        writer = null;
+        // They hold another history, so the leader must never return to them.
+        written.clear();
+        vanished.clear();
+    }
+
     /// As [TimelineWriter#drain].
     void drain() throws IOException {
         if (writer != null) {
@@ -88,9 +123,8 @@ final class TermWriter {
         }
     }
 
-    private TimelineWriter open() throws IOException {
+    private TimelineWriter open(Optional<Timeline> named) throws IOException {
         requireKeyIfEncrypted();
-        Optional<Timeline> named = source.timeline();
         if (named.isEmpty() || named.get().equals(abandoned)) {
             return begin(named);
         }
@@ -108,7 +142,7 @@ final class TermWriter {
                 vanished.remove(earlier);
                 abandoned = null;
                 archive.progress().holdLog(Duration.ZERO);
-                return open();
+                return open(Optional.of(earlier));
             }
         }
         awaitReturn(timeline);

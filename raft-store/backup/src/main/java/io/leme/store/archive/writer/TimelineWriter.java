@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -45,6 +47,9 @@ final class TimelineWriter {
     private LogPosition end = LogPosition.NONE;
 
     private long completeMillis;
+
+    /// The time of the entry after `end`, once that is known to discard the keys of a follower.
+    private OptionalLong discardedMillis = OptionalLong.empty();
 
     /// The last head of this term.
     private @Nullable Head written;
@@ -123,6 +128,9 @@ final class TimelineWriter {
         archive.progress().caughtUp(uptime);
         if (headDue && source.confirmLeadership(name.term())) {
             writeUpTo(source.appliedIndex());
+            if (hasLeft()) {
+                return;
+            }
             requireNoLaterWriter();
             completeMillis = now;
             Head head = writeHead();
@@ -143,7 +151,35 @@ final class TimelineWriter {
         }
     }
 
-    /// Returns false if there was a gap.
+    /// Writes the entries up to a follower's new snapshot, and a last head.
+    void finish() throws IOException {
+        if (end.equals(LogPosition.NONE)) {
+            return;
+        }
+        // This also waits until the entry that discards the keys is applied.
+        if (!source.confirmLeadership(name.term())) {
+            throw new IOException("the leadership was not confirmed");
+        }
+        requireSameArchive();
+        writeUpTo(source.appliedIndex());
+        if (discardedMillis.isPresent()) {
+            completeMillis = discardedMillis.getAsLong();
+            clockRuns.addReading(end.index(), completeMillis);
+        } else {
+            LOG.warn(
+                    "archive: the log no longer has entry {}, so {} may lack its last moments",
+                    end.index() + 1,
+                    name.timeline());
+        }
+        writeHead();
+        LOG.info("archive: {} ends, because a new snapshot replaces the copy", name.timeline());
+    }
+
+    private boolean hasLeft() {
+        return !source.timeline().equals(Optional.of(name.timeline()));
+    }
+
+    /// Returns false if there was a gap, or the timeline ends earlier.
     private boolean writeUpTo(long applied) throws IOException {
         boolean whole = true;
         while (needsHead || end.index() < applied) {
@@ -151,6 +187,9 @@ final class TimelineWriter {
                 writeHead();
                 needsHead = false;
             } else if (!writeSegment(applied)) {
+                if (hasLeft()) {
+                    return false;
+                }
                 restartFromBase();
                 whole = false;
             }
@@ -189,10 +228,13 @@ final class TimelineWriter {
                 || (source.appliedIndex() == end.index() && !written.end().equals(end));
     }
 
-    /// Returns false if the log no longer has the next entry.
+    /// Returns false if the log no longer has the next entry, or the timeline ends before it.
     private boolean writeSegment(long applied) throws IOException {
         List<CommittedEntry> entries =
                 source.log().read(end.index() + 1, applied, archive.policy().segmentBytes());
+        if (hasLeft()) {
+            entries = beforeSnapshot(entries);
+        }
         if (entries.isEmpty()) {
             return false;
         }
@@ -205,6 +247,14 @@ final class TimelineWriter {
                 entry -> clockRuns.addEntry(entry.position().index(), source.millisOf(entry)));
         advanceTo(segment.end());
         return true;
+    }
+
+    private List<CommittedEntry> beforeSnapshot(List<CommittedEntry> entries) {
+        if (!entries.isEmpty() && source.discardsKeys(entries.getFirst())) {
+            discardedMillis =
+                    OptionalLong.of(source.millisOf(entries.getFirst()).orElse(completeMillis));
+        }
+        return entries.stream().takeWhile(entry -> !source.discardsKeys(entry)).toList();
     }
 
     /// No segment is written meanwhile, because none would be of use without the base.

@@ -14,6 +14,8 @@
 ///   leader's last head afterwards.
 /// - Pieces are deleted only before a base that was read and is older than the retention, and after
 ///   a head was written that does not need them.
+/// - Every base is a complete state. The timeline of a cluster that follows another one ends before
+///   the entry that discards its keys, and the next begins when the new snapshot is imported.
 /// - Periods and ages are measured by the monotonic clock.
 @NullMarked
 package io.leme.store.archive.writer;

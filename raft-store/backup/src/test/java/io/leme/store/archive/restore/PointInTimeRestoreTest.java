@@ -17,10 +17,19 @@ import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.restore.RestorePoint.AtRevision;
 import io.leme.store.archive.restore.RestorePoint.AtTime;
 import io.leme.store.archive.restore.RestorePoint.End;
+import io.leme.store.base.Bytes;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
+import io.leme.store.command.Fence;
+import io.leme.store.command.FollowChange;
+import io.leme.store.command.FollowState;
+import io.leme.store.command.KeyVersion;
+import io.leme.store.command.MetaChange;
+import io.leme.store.command.SwitchAlarm;
+import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.storage.HeapBackend;
+import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.files.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -246,6 +255,61 @@ final class PointInTimeRestoreTest {
                 assertThat(prefetch.next().open(name.toString()).readAllBytes()).isEqualTo(bytes);
             }
         }
+    }
+
+    @Test
+    void aFollowerIsRestoredToEachRevisionOfOneCommand() throws IOException {
+        becomeFollower();
+        sample.append(16_000, events(true, event(26, 0), event(27, 0), event(27, 1)));
+        StateHash expected = restore(new RestorePoint.End());
+        sample.log.removeLast();
+        sample.append(16_000, events(true, event(26, 0), event(27, 0), event(27, 1), event(28, 0)));
+
+        assertThat(restore(new AtRevision(27))).isEqualTo(expected);
+        assertThat(restore(new AtRevision(28)).revision()).isEqualTo(28);
+    }
+
+    @Test
+    void aPartOfARevisionIsNeverRestored() throws IOException {
+        becomeFollower();
+        StateHash before = restore(new RestorePoint.End());
+        sample.append(16_000, events(false, event(26, 0)));
+        sample.append(17_000, events(false, event(26, 1)));
+        assertThat(restore(new RestorePoint.End())).isEqualTo(before);
+        assertRefused(new AtRevision(26), "the archive ends earlier");
+
+        sample.append(18_000, events(true, event(26, 2)));
+        assertThat(restore(new AtTime(17_500))).isEqualTo(before);
+        assertThat(restore(new AtRevision(26))).isEqualTo(restore(new AtTime(18_000)));
+    }
+
+    @Test
+    void theRevisionsThatAForcedPromotionSkipsAreRefused() throws IOException {
+        FollowState follower = becomeFollower();
+        sample.append(16_000, new FollowChange.Transition(follower, follower.forced(1000, "")));
+        sample.append(17_000, StateUnderTest.put("own", "write"));
+
+        assertRefused(new AtRevision(26), "a forced promotion", "revision 1000");
+        assertThat(restore(new AtRevision(1000)).revision()).isEqualTo(1000);
+        assertThat(restore(new AtRevision(1001)).revision()).isEqualTo(1001);
+    }
+
+    private FollowState becomeFollower() throws IOException {
+        FollowState follower = FollowState.NONE.demoted(25);
+        sample.append(15_100, new MetaChange.RaiseFormat(StateFormat.FOLLOWING, List.of()));
+        sample.append(15_200, new SwitchAlarm(Fence.initial(0).next().alarm(), true));
+        sample.append(15_300, new FollowChange.Transition(FollowState.NONE, follower));
+        return follower;
+    }
+
+    private static FollowChange events(boolean complete, KeyVersion... versions) {
+        return new FollowChange.Copy(0, new FollowChange.Events(List.of(versions), complete));
+    }
+
+    private static KeyVersion event(long revision, long sub) {
+        Bytes key = Bytes.utf8(revision + "." + sub);
+        return new KeyVersion(
+                new VersionedKeyValue(key, key, revision, revision, 1, 0), sub, false);
     }
 
     private void assertRefused(RestorePoint point, String... words) {

@@ -41,6 +41,7 @@ final class FakeCluster {
     private final Random random;
     volatile Optional<Timeline> timeline = Optional.empty();
     boolean hasStamps = true;
+    boolean complete = true;
     long clockErrorMillis;
 
     /// Of the members that are made from now on.
@@ -88,6 +89,13 @@ final class FakeCluster {
         for (String command : commands) {
             log.add(new CommittedEntry(new LogPosition(term, log.size()), UTF_8.encode(command)));
         }
+    }
+
+    /// As a follower does for a new snapshot.
+    void discardKeys() {
+        timeline = Optional.empty();
+        complete = false;
+        write("discard", "rows");
     }
 
     Head head() throws IOException {
@@ -204,6 +212,16 @@ final class FakeCluster {
             if (timeline.equals(previous)) {
                 timeline = Optional.of(next);
             }
+        }
+
+        @Override
+        public boolean isComplete() {
+            return complete;
+        }
+
+        @Override
+        public boolean discardsKeys(CommittedEntry entry) {
+            return entry.envelopes().equals(UTF_8.encode("discard"));
         }
 
         @Override

@@ -1,9 +1,14 @@
 package io.leme.store.service.maintenance;
 
+import io.leme.store.apply.FollowRow;
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.CancellableReader;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.StorageException;
@@ -31,6 +36,7 @@ public final class SnapshotArchives {
 
     private final ReplicatedState state;
     private final ReadViewSource views;
+    private final BackendFactory backends;
     private final Function<Reader, Content> toDatabase;
     private final Path directory;
     private final AtomicLong made = new AtomicLong();
@@ -74,10 +80,12 @@ public final class SnapshotArchives {
     public SnapshotArchives(
             ReplicatedState state,
             ReadViewSource views,
+            BackendFactory backends,
             Function<Reader, Content> toDatabase,
             Path directory) {
         this.state = state;
         this.views = views;
+        this.backends = backends;
         this.toDatabase = toDatabase;
         this.directory = directory;
         DurableFiles.deleteTree(directory);
@@ -94,6 +102,9 @@ public final class SnapshotArchives {
     private void sendDatabase(Receiver receiver) throws IOException {
         awaitTurn(receiver);
         try (ReadView view = views.open()) {
+            if (!FollowRow.read(view.rows()).isComplete()) {
+                throw new StoreErrorException(StoreError.FOLLOWER_INCOMPLETE);
+            }
             Reader rows =
                     new CancellableReader(
                             view.rows(), new PeriodicPause(receiver::requireConnected));
@@ -128,12 +139,15 @@ public final class SnapshotArchives {
         sendDatabase(receiver);
     }
 
-    /// Returns false if the files cannot be written, as on a full disk.
+    /// Returns false if the files cannot be written, as on a full disk, or hold a part of a
+    /// revision that a follower is copying. Views then still show the revision before.
     private boolean checkpoint(Path copy) {
         try {
             DurableFiles.createDirectories(directory);
             state.checkpoint(copy);
-            return true;
+            try (Backend rows = backends.open(copy)) {
+                return FollowRow.read(rows).isComplete();
+            }
         } catch (StorageException failure) {
             LOG.warn("sending a database instead of an archive: {}", failure.getMessage());
             return false;

@@ -8,20 +8,29 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.leme.fixtures.Eventually;
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
+import io.leme.store.command.Fence;
+import io.leme.store.command.FollowChange;
+import io.leme.store.command.FollowState;
+import io.leme.store.command.KeyVersion;
+import io.leme.store.command.MetaChange;
+import io.leme.store.command.SwitchAlarm;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.offline.bolt.BoltWriter;
 import io.leme.store.offline.etcd.EtcdExport;
 import io.leme.store.service.maintenance.SnapshotArchives.Content;
 import io.leme.store.service.maintenance.SnapshotArchives.Format;
 import io.leme.store.service.maintenance.SnapshotArchives.Receiver;
+import io.leme.store.storage.StateFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +70,7 @@ class SnapshotArchivesTest {
                 new SnapshotArchives(
                         state.applier(),
                         state.applier(),
+                        BackendKind.HEAP.factory(),
                         rows -> {
                             BoltWriter database = EtcdExport.of(rows);
                             return new Content(database.sizeBytes(), database::writeTo);
@@ -101,6 +111,32 @@ class SnapshotArchivesTest {
         snapshots.send(Format.ARCHIVE, client);
 
         assertThat(sent.toByteArray()).isEqualTo(database.toByteArray());
+    }
+
+    @Test
+    void aFollowerSendsNoPartOfARevisionOrOfASnapshot() throws IOException {
+        FollowState follower = FollowState.NONE.demoted(2);
+        state.apply(new MetaChange.RaiseFormat(StateFormat.FOLLOWING, List.of()));
+        state.apply(
+                new SwitchAlarm(Fence.initial(0).next().alarm(), true),
+                new FollowChange.Transition(FollowState.NONE, follower));
+        var before = new ByteArrayOutputStream();
+        database((content, _) -> content.writer().writeTo(before));
+        var sent = new ByteArrayOutputStream();
+        Connected client = (content, _) -> content.writer().writeTo(sent);
+
+        var part =
+                new FollowChange.Events(List.of(KeyVersion.deletion(Bytes.utf8("a"), 3, 0)), false);
+        state.apply(new FollowChange.Copy(0, part));
+        snapshots.send(Format.ARCHIVE, client);
+        assertThat(sent.toByteArray()).isEqualTo(before.toByteArray());
+
+        state.apply(new FollowChange.Transition(follower, follower.importing()));
+        for (Format format : Format.values()) {
+            assertThatExceptionOfType(StoreErrorException.class)
+                    .isThrownBy(() -> snapshots.send(format, client))
+                    .withMessageContaining("still copying");
+        }
     }
 
     @Test
