@@ -33,7 +33,7 @@ public record ActivityLimits(Activity activity, Authorizer others) implements Au
             boolean command = core && COMMANDS.contains(on.subresource());
             if (!activity.callsServers() && (command || (core && on.subresource().equals("log")))) {
                 return new Decision.Denied(
-                        "the gateway serves a backup, and connects to no server that it names");
+                        "the gateway serves a copy, and connects to no server that it names");
             }
             boolean write = WRITES.contains(on.verb()) && !REVIEWS.contains(on.group());
             if (!activity.writable() && (write || command)) {

@@ -33,6 +33,9 @@ final class ChangeJson {
             ObjectMeta.of(json).set("creationTimestamp", KubernetesTime.seconds(stamp.time()));
             writeAuthor(stamp, json.putObject("author"));
         }
+        if (json.path("author").isEmpty()) {
+            versions.fieldManager().ifPresent(name -> json.putObject("author").put("client", name));
+        }
         json.put("heartbeat", versions.isHeartbeat());
         versions.differences(sources, limits).writeTo(json);
         return json;

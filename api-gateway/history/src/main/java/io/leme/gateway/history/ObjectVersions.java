@@ -18,7 +18,12 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// An object before and after a change, in the form in which it was stored.
@@ -111,6 +116,31 @@ record ObjectVersions(
 
     boolean isHeartbeat() {
         return after != null && Heartbeats.isHeartbeat(GroupVersionKind.of(after), before, after);
+    }
+
+    /// The manager whose entry in `managedFields` is new or has a new time, if there is exactly
+    /// one. That is all that is known of the author of a change that was made in an etcd.
+    Optional<String> fieldManager() {
+        if (after == null || !readable) {
+            return Optional.empty();
+        }
+        Set<List<String>> writes = writesOf(after);
+        if (before != null) {
+            writes.removeAll(writesOf(before));
+        }
+        return writes.size() == 1
+                ? Optional.of(writes.iterator().next().getFirst())
+                : Optional.empty();
+    }
+
+    private static Set<List<String>> writesOf(ObjectNode object) {
+        return object.at("/metadata/managedFields")
+                .valueStream()
+                .map(entry ->
+                        Stream.of("manager", "operation", "subresource", "time")
+                                .map(field -> entry.path(field).asText())
+                                .toList())
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /// Whether the two versions are different objects of the same name.

@@ -14,6 +14,7 @@ import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.server.BackupImport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class EmbeddedStore {
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStore.class);
     private static final int BROKEN = 3;
+
+    /// The only variable of `leme store` that applies, because other users can see a command line.
+    private static final String PASSWORD = "ETCD_FOLLOW_PASSWORD";
 
     private EmbeddedStore() {}
 
@@ -59,7 +63,14 @@ public final class EmbeddedStore {
             throws IOException, InterruptedException {
         List<String> flags = new ArrayList<>(ownFlags);
         flags.addAll(settings.storeFlags());
-        var request = StoreSettings.parse(flags, Map.of());
+        if (settings.follows()) {
+            Duration retention = settings.gateway().history().time().orElse(Duration.ZERO);
+            flags.add("--follow-view");
+            flags.add("--auto-compaction-retention=" + retention.toMillis() + "ms");
+        }
+        var request =
+                StoreSettings.parse(
+                        flags, Map.of(PASSWORD, System.getenv().getOrDefault(PASSWORD, "")));
         if (!(request instanceof StoreSettings.Request.Start(StoreSettings storeSettings))) {
             throw new IllegalStateException("flags that ask for no start");
         }

@@ -114,9 +114,12 @@ public final class UpCommand implements CommandRunner.Command {
                                 kubeconfig.writeTo(settings.data().kubeconfig());
                             }));
             owner.accept(closer);
-            serve(gateway, settings, progress);
-            new CurlConfig(AdvertisedAddress.of(settings.host()), keys.authority(), keys.admin())
-                    .writeTo(settings.data().curlConfig());
+            if (settings.follows()) {
+                closer.add(new GatewayRestarter(gateway, store)).serve();
+            } else {
+                serve(gateway, settings, progress);
+            }
+            writeCurlConfig(settings, keys);
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
             kubeconfig.writeTo(settings.data().kubeconfig());
@@ -128,6 +131,12 @@ public final class UpCommand implements CommandRunner.Command {
             closer.close();
             throw e;
         }
+    }
+
+    private static void writeCurlConfig(UpSettings settings, UpCertificates keys)
+            throws IOException {
+        new CurlConfig(AdvertisedAddress.of(settings.host()), keys.authority(), keys.admin())
+                .writeTo(settings.data().curlConfig());
     }
 
     /// Locks the data directory, and checks the ports.
@@ -145,7 +154,10 @@ public final class UpCommand implements CommandRunner.Command {
         var store =
                 closer.add(
                         EmbeddedStore.start(settings, keys, url(settings, settings.clientPort())));
-        if (!settings.api().activity().maintains()) {
+        if (settings.follows()) {
+            progress.stage("copying the source");
+            store.copied().join();
+        } else if (!settings.api().activity().maintains()) {
             EmbeddedStore.keepLeases(store, closer);
         }
         return store;

@@ -6,6 +6,7 @@ import io.leme.gateway.config.HistoryRetention;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +34,15 @@ final class HistoryOptions {
         String ofCluster = inMemory ? IN_MEMORY : ON_DISK;
         String standard = backup ? OF_BACKUP : ofCluster;
         return parse(line.isGiven(NAME) ? line.text(NAME) : standard, line.problems());
+    }
+
+    /// A store that follows another one compacts by itself, and only by time.
+    static HistoryRetention ofFollower(CommandLine line, boolean inMemory) {
+        HistoryRetention retention = ofUp(line, inMemory, false);
+        if (line.isGiven(NAME) && retention.bytes().isPresent()) {
+            line.problem(NAME, "has a size, but with --follow only a time can limit the history");
+        }
+        return new HistoryRetention(retention.time(), OptionalLong.empty());
     }
 
     static HistoryRetention parse(String text, List<String> problems) {

@@ -21,6 +21,7 @@ final class UpOptions {
         if (inMemory && directory.isPresent()) {
             line.problem("--in-memory and --data-dir exclude each other");
         }
+        boolean follows = follows(line);
         Optional<UpBackup> from = FromOptions.backup(line);
         inMemory |= from.isPresent() && directory.isEmpty();
         UpDataDirectory data = UpDataDirectory.of(line);
@@ -35,13 +36,15 @@ final class UpOptions {
         }
         var gateway =
                 new UpSettings.Gateway(
-                        api(line, backup, cluster.isPresent()),
+                        api(line, backup || follows, cluster.isPresent()),
                         StoreOptions.prefix(line),
                         encryption,
                         line.isOn("--encrypt-secrets"),
                         AuditOptions.settings(line),
                         line.isOn("--console") ? BrowserSettings.CONSOLE : BrowserSettings.NONE,
-                        HistoryOptions.ofUp(line, inMemory, backup));
+                        follows
+                                ? HistoryOptions.ofFollower(line, inMemory)
+                                : HistoryOptions.ofUp(line, inMemory, backup));
         return new UpSettings(
                 data,
                 directory.isPresent(),
@@ -57,12 +60,36 @@ final class UpOptions {
                 cluster,
                 cluster.isPresent() || line.isOn("--simulation-api"),
                 from,
+                follows,
                 storeFlags(line),
                 gateway,
                 line.warnings());
     }
 
-    /// @param backup whether the store holds the backup of another cluster
+    private static boolean follows(CommandLine line) {
+        line.given().stream()
+                .filter(flag -> flag.startsWith("--follow-"))
+                .forEach(flag -> line.need("--follow", flag));
+        if (!line.isGiven("--follow")) {
+            return false;
+        }
+        line.exclude(
+                "--follow",
+                "--from",
+                "--nodes",
+                "--controllers",
+                "--simulation-api",
+                "--encrypt-secrets");
+        if (line.text("--follow").isBlank()) {
+            line.problem("--follow needs the client URLs of a store");
+        }
+        if (line.isGiven("--read-only") && !line.isOn("--read-only")) {
+            line.problem("--follow and --read-only=false exclude each other");
+        }
+        return true;
+    }
+
+    /// @param backup whether the store holds a backup or a live copy of another cluster
     private static ApiSettings api(CommandLine line, boolean backup, boolean simulated) {
         Activity.Upkeep upkeep =
                 backup && !simulated ? Activity.Upkeep.NONE : Activity.Upkeep.ALWAYS;
@@ -71,16 +98,19 @@ final class UpOptions {
         if (simulated && !activity.writable()) {
             line.problem("--read-only and --nodes exclude each other");
         }
+        if (line.isGiven("--follow")) {
+            activity = new Activity(false, Activity.Upkeep.NONE, activity.callsServers());
+        }
         ApiSettings.ServiceRouting routing = ApiOptions.routing(line);
         ApiSettings api =
                 backup ? ApiSettings.ofBackup(routing) : ApiSettings.ofCluster(simulated, routing);
         return api.with(ReleaseOptions.settings(line), activity);
     }
 
-    /// The flags for the archive, which the store checks.
+    /// The flags for the archive and the source, which the store checks.
     private static List<String> storeFlags(CommandLine line) {
         return line.given().stream()
-                .filter(flag -> flag.startsWith("--archive-"))
+                .filter(flag -> flag.startsWith("--archive-") || flag.startsWith("--follow"))
                 .map(flag -> flag + "=" + line.text(flag))
                 .toList();
     }

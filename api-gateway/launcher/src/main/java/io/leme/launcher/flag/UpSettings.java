@@ -31,6 +31,7 @@ import java.util.Set;
 /// @param cluster controllers, scheduler and simulated nodes; empty to run none
 /// @param simulationApi whether the group `simulation.leme.io` is served
 /// @param from backup of which the store is made; empty to go on with the data directory
+/// @param follows whether the store is a live copy of another one
 /// @param storeFlags further flags of `leme store`
 /// @param gateway its further settings
 /// @param notices lines for the log
@@ -49,6 +50,7 @@ public record UpSettings(
         Optional<SimulationSettings> cluster,
         boolean simulationApi,
         Optional<UpBackup> from,
+        boolean follows,
         List<String> storeFlags,
         Gateway gateway,
         List<String> notices) {
@@ -93,6 +95,7 @@ public record UpSettings(
                 cluster,
                 simulationApi,
                 from,
+                follows,
                 storeFlags,
                 gateway,
                 notices);

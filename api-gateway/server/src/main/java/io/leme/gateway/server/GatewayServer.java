@@ -28,7 +28,6 @@ import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.machinery.workqueue.WorkGate;
 import java.io.IOException;
@@ -62,7 +61,8 @@ public final class GatewayServer implements AutoCloseable {
     private final ReadinessChecks checks;
     private final AtomicReference<Handler> handler;
     private final ArmeriaServer port;
-    private final Optional<WebConsole> console;
+    private final InetSocketAddress address;
+    private volatile Optional<WebConsole> console;
 
     /// Everything behind the port.
     private final Closer closer = new Closer();
@@ -85,6 +85,7 @@ public final class GatewayServer implements AutoCloseable {
         this.checks = checks;
         this.handler = handler;
         this.port = port;
+        this.address = port.address();
         this.console =
                 settings.serving().browsers().console()
                         ? Optional.of(new WebConsole(WALL_CLOCK))
@@ -121,28 +122,50 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the port is not available
     public static GatewayServer open(ServerSettings settings, KindSchemas schemas)
             throws IOException {
+        return open(settings, schemas, settings.listen());
+    }
+
+    private static GatewayServer open(
+            ServerSettings settings, KindSchemas schemas, InetSocketAddress listen)
+            throws IOException {
         var checks = new ReadinessChecks(settings.serving().livezGracePeriod(), NANO_TIME);
-        Features features = settings.api().release().features();
-        var writer = new ProtobufWriter(schemas.builtIn());
-        var handler =
-                new AtomicReference<>(
-                        HandlerChain.beforeStart(
-                                GatewayRoutes.beforeStart(checks, features), writer));
+        var served = new KindSchemas(schemas.builtIn(), settings.api().release().features());
+        var handler = new AtomicReference<>(beforeStart(checks, served));
         var memory = MemoryBudget.ofHeap(NANO_TIME);
         var certificates = ServingCertificates.of(settings);
         Handler current = exchange -> handler.get().handle(exchange);
         var port =
                 ArmeriaServer.start(
-                        settings.listen(),
+                        listen,
                         certificates.current(),
                         settings.serving(),
                         BrowserHeaders.around(current, settings.serving().browsers()),
                         memory);
         LOG.info("The gateway listens on {}", port.address());
-        var served = new KindSchemas(schemas.builtIn(), features);
+
         var server = new GatewayServer(settings, served, checks, handler, port, memory);
         server.closer.add(certificates.follow(port::updateTls));
         return server;
+    }
+
+    private static Handler beforeStart(ReadinessChecks checks, KindSchemas schemas) {
+        return HandlerChain.beforeStart(
+                GatewayRoutes.beforeStart(checks, schemas.features()),
+                new ProtobufWriter(schemas.builtIn()));
+    }
+
+    /// Closes this gateway, because its store has replaced its history, and opens another one with
+    /// the same port and the same sessions of the console. Watches end with 410, so that their
+    /// clients list again.
+    ///
+    /// @throws IOException if the port is not available; the call may then be repeated
+    public GatewayServer reopen() throws IOException {
+        handler.set(beforeStart(checks, schemas));
+        checks.detach().ifPresent(api -> api.storage().caches().expireWatches());
+        close();
+        GatewayServer next = open(settings, schemas, address);
+        next.console = console;
+        return next;
     }
 
     /// Waits for the store, serves all requests, and returns when the gateway is ready.
@@ -307,7 +330,7 @@ public final class GatewayServer implements AutoCloseable {
 
     /// The address that the gateway listens on.
     public InetSocketAddress address() {
-        return port.address();
+        return address;
     }
 
     /// Announces the shutdown, and then closes the port before all else, so that no request reaches

@@ -37,6 +37,13 @@ final class ReadinessChecks {
         api = opened;
     }
 
+    /// Removes that component, and returns it.
+    Optional<ApiWiring> detach() {
+        Optional<ApiWiring> opened = Optional.ofNullable(api);
+        api = null;
+        return opened;
+    }
+
     /// The checks of `/livez`. Tasks that run once after the start are left out, because a restart
     /// would not help them.
     List<HealthCheck> liveness() {

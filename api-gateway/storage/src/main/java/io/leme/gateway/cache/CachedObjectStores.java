@@ -89,6 +89,11 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         opened.forEach(each -> each.state().expireForReset());
     }
 
+    /// Ends all watches with 410, because the store no longer has the history that they know.
+    public void expireWatches() {
+        opened.forEach(each -> each.state().expireWatches());
+    }
+
     /// Waits until all caches have reached a revision, and the informers of this process have dealt
     /// with their changes. All types must be in one store.
     ///

@@ -239,6 +239,15 @@ final class WatchCache {
         return snapshots;
     }
 
+    void expireWatches() {
+        lock.lock();
+        try {
+            watches.restartAt(revision());
+        } finally {
+            lock.unlock();
+        }
+    }
+
     void expireForReset() {
         lock.lock();
         try {

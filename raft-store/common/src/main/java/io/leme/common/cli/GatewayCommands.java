@@ -73,6 +73,7 @@ public final class GatewayCommands {
             $ leme up
             $ leme up --in-memory --nodes 3
             $ leme up --from s3://backups/prod --at 14:05
+            $ leme up --follow https://10.0.0.1:2379 --follow-cacert ca.crt
             * --data-dir DIR  Directory for all data (default: ./leme-data).
             * --bind-address --listen HOST = 127.0.0.1  Address to listen on; 0.0.0.0 for all.
             * --client-port PORT = 2379  Port of the store for etcd clients.
@@ -80,6 +81,7 @@ public final class GatewayCommands {
             --console = true  Serve the web console, and print a one-time administrator link.
             * --history-retention DURATION,SIZE  Object history to keep; 0 is none (default:
                 24h,1GiB; in memory 1h,64MiB; for a backup 1GiB).
+                With --follow, only a time.
             --encrypt-secrets
                 Generate a key in the data directory, and encrypt secrets with it from now on.
             --max-storage-format N = 0  Highest storage format, so that an earlier release can open
@@ -265,7 +267,11 @@ public final class GatewayCommands {
             new CommandSpec(
                     "up",
                     "Start a store and a Kubernetes API server in one process",
-                    OF_UP + StoreCommands.TESTING + StoreCommands.ARCHIVE + SHARED);
+                    OF_UP
+                            + StoreCommands.SOURCE
+                            + StoreCommands.TESTING
+                            + StoreCommands.ARCHIVE
+                            + SHARED);
 
     public static final CommandSpec GATEWAY =
             new CommandSpec(
