@@ -84,6 +84,23 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} could not continue the archive from its end, or misses pieces: some moments cannot be restored"
+  - name: leme-follower
+    rules:
+      - alert: LemeFollowerLag
+        expr: leme_store_follow_lag_seconds{job="leme-store"} > 10
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is {{ $value | humanizeDuration }} behind its source, or cannot reach it"
+      - alert: LemeFollowerHashMismatch
+        expr: >-
+          etcd_debugging_server_alarms{job="leme-store",alarm_type="CORRUPT"} > 0
+          and on (job, instance) leme_store_follow_active{job="leme-store"} == 1
+        # A former source has a CORRUPT alarm, its fence, until it follows its successor.
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has stopped following: the keys of a member differ from those of the source or of another member"
   - name: leme-gateway
     rules:
       - alert: LemeGatewayDown

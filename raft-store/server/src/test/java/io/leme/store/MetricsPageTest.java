@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -148,6 +149,39 @@ class MetricsPageTest {
                 .map(found -> found.group(1))
                 .isNotEmpty()
                 .isSubsetOf(MetricNames.on(page()));
+    }
+
+    @Test
+    void theMetricsOfAFollowerAreDocumentedAndItsAlertsNameThem(@TempDir Path home)
+            throws Exception {
+        Path rules =
+                Path.of(
+                        System.getProperty("leme.root"),
+                        "config/release/share/prometheus/leme.rules.yml");
+        // A source of its own, because a follower's reads would be counted in the other tests.
+        try (var source = RunningStore.start(home.resolve("source"), "http");
+                var follower =
+                        RunningStore.start(
+                                home.resolve("follower"),
+                                "http",
+                                "--follow=127.0.0.1:" + source.clientPort)) {
+            assertThat(followMetrics(follower.get("/metrics")))
+                    .isEqualTo(followMetrics(Files.readString(DocsPage.METRICS.path())))
+                    .containsAll(followMetrics(Files.readString(rules)));
+        }
+    }
+
+    private static List<String> followMetrics(String text) {
+        List<String> names =
+                Pattern.compile("leme_store_follow_\\w+")
+                        .matcher(text)
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .sorted()
+                        .toList();
+        assertThat(names).isNotEmpty();
+        return names;
     }
 
     private static void work(ManagedChannel channel) {
