@@ -45,4 +45,24 @@ final class RecordingObserver implements ApplyObserver {
     public void replaced() {
         calls.add("replaced");
     }
+
+    @Override
+    public void loggedOut(String user) {
+        calls.add("logged out " + user);
+    }
+
+    @Override
+    public void skippedEvents() {
+        calls.add("skipped");
+    }
+
+    @Override
+    public void historyBroken() {
+        calls.add("broken");
+    }
+
+    @Override
+    public void followed() {
+        calls.add("followed");
+    }
 }

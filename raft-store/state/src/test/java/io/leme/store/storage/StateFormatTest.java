@@ -43,11 +43,11 @@ class StateFormatTest {
     @Test
     void aStateOfALaterVersionIsRefused() {
         Batch batch = state.newBatch();
-        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {5}));
+        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {6}));
         state.write(batch);
 
         assertThatExceptionOfType(UnknownFormatException.class)
                 .isThrownBy(() -> StateFormat.checkAndWrite(state))
-                .withMessageContaining("format 5");
+                .withMessageContaining("format 6");
     }
 }

@@ -42,6 +42,13 @@ final class ScriptedStore implements ReadViewSource {
         return committed;
     }
 
+    synchronized void clear() {
+        current.clear();
+        history = List.of();
+        revision = 1;
+        compacted = -1;
+    }
+
     synchronized void compact(long below) {
         compacted = below;
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// A command stands on a line that begins with `>`. `put k=v`, `del k`, and both several times in
 /// one revision; `compact r`; `watch key [to=end] [from=r] [id=n]` with `previous`, `noput`,
 /// `nodelete`, `progress`, `fragment`; `cancel id`; `ask` and `tick` for progress; `stop` and `go`
-/// for a client that does not read; `replaced`.
+/// for a client that does not read; `replaced`; `cleared` for a store that begins anew.
 final class WatchTranscript implements AutoCloseable {
     private final HubUnderTest under = new HubUnderTest();
     private final RecordingSink client = new RecordingSink();
@@ -54,6 +54,10 @@ final class WatchTranscript implements AutoCloseable {
                 stream.ready();
             }
             case "replaced" -> under.hub.replaced();
+            case "cleared" -> {
+                under.store.clear();
+                under.hub.historyBroken();
+            }
             case "missed" -> under.store.commit(List.of(change("put", words[1])));
             default -> throw new IllegalArgumentException("no such command: " + words[0]);
         }

@@ -11,7 +11,11 @@ import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.Fence;
+import io.leme.store.command.FollowChange;
+import io.leme.store.command.FollowState;
 import io.leme.store.command.GrantLease;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
@@ -25,6 +29,7 @@ import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
+import io.leme.store.command.VersionedKeyValue;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +78,40 @@ public final class Samples {
                         "r", new Permission(Permission.Kind.READ_WRITE, range("a", "b"))));
         samples.put(
                 "revoke-permission", new AuthChange.RevokePermission("r", KeyInterval.EVERYTHING));
+        addFollowChanges(samples);
         return samples;
+    }
+
+    /// The transitions hold each phase once or more.
+    private static void addFollowChanges(Map<String, Command> samples) {
+        var source = new FollowState.Source(List.of("http://a:1", "https://b:2"), -2, 3, 4);
+        var state =
+                new FollowState(
+                        FollowState.Phase.FOLLOWING, source, -5, 6, Fence.initial(-1), 7, "één");
+        samples.put(
+                "follow-import", new FollowChange.Transition(FollowState.NONE, state.importing()));
+        samples.put("follow-attempt", new FollowChange.Transition(state, state.promoting()));
+        samples.put("follow-force", new FollowChange.Transition(state, state.forced(300, "lost")));
+
+        List<KeyVersion> versions =
+                List.of(
+                        new KeyVersion(
+                                new VersionedKeyValue(text("k"), text("v"), 2, 300, 4, -5),
+                                6,
+                                false),
+                        KeyVersion.deletion(text("l"), 300, 7));
+        samples.put("follow-snapshot-rows", copy(new FollowChange.SnapshotRows(-1, versions)));
+        samples.put("follow-snapshot-end", copy(new FollowChange.SnapshotEnd(300, 3, 2)));
+        samples.put("follow-events", copy(new FollowChange.Events(versions, true)));
+        samples.put(
+                "follow-leases",
+                copy(new FollowChange.Leases(List.of(new GrantLease(-2, 300)), List.of(7L, -7L))));
+        samples.put("follow-users", copy(new FollowChange.Users(text("$2a$10$hash"))));
+        samples.put("follow-compaction", copy(new FollowChange.Compaction(300)));
+    }
+
+    private static Command copy(FollowChange.Content content) {
+        return new FollowChange.Copy(-5, content);
     }
 
     /// An envelope of version 2 with no author, a new one, the same one, and none again.

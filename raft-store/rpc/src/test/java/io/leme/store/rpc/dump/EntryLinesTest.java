@@ -47,6 +47,8 @@ class EntryLinesTest {
                     auth-enable | auth_enable { }
                     update-member | member_update { ID: 7 peerURLs: "http://p:1" }
                     raise-format | format_raise { format: 2 members: [7, fffffffffffffff9] }
+                    follow-attempt | follow { step: "FOLLOWING to PROMOTING" }
+                    follow-events | follow { step: "Events up to revision 300" }
                     """)
     void aCommandReadsAsItsRequest(String sample, String text) throws IOException {
         assertThat(EntryLines.text(entry(Samples.all().get(sample))))

@@ -1,0 +1,33 @@
+package io.leme.store.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class FenceTest {
+    private static final Fence FIRST = Fence.initial(0x1234_5678_9abc_def0L).next();
+
+    /// Other clusters, of any release, recognize a fence by this id.
+    @Test
+    void theIdIsFrozen() {
+        assertThat(FIRST.alarm()).isEqualTo(new Alarm(0xfe9c_1234_5670_0001L, Alarm.Kind.CORRUPT));
+        assertThat(FIRST.isInitial()).isFalse();
+        assertThat(Fence.initial(-1).isInitial()).isTrue();
+    }
+
+    @Test
+    void aFenceCoversOnlyTheAttemptsOfItsFollowerUpToItsOwn() {
+        Fence second = FIRST.next();
+
+        assertThat(List.of(FIRST.alarm(), second.alarm())).allMatch(second::covers);
+        assertThat(
+                        List.of(
+                                second.next().alarm(),
+                                Fence.initial(0).next().alarm(),
+                                Fence.initial(-1).next().alarm(),
+                                new Alarm(FIRST.id(), Alarm.Kind.NO_SPACE),
+                                new Alarm(1, Alarm.Kind.CORRUPT)))
+                .noneMatch(second::covers);
+    }
+}
