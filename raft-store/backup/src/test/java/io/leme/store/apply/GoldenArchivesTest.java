@@ -3,6 +3,7 @@ package io.leme.store.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.command.Author;
+import io.leme.store.command.FollowState;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
 import io.leme.store.mvcc.revision.Stamp;
@@ -18,7 +19,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Archives that were saved in formats 2 to 4 open whole. `SnapshotFileTest` has one of format 1.
+/// Archives that were saved in formats 2 to 5 open whole. `SnapshotFileTest` has one of format 1.
 final class GoldenArchivesTest {
     @TempDir private Path root;
 
@@ -33,10 +34,7 @@ final class GoldenArchivesTest {
 
     @Test
     void anArchiveOfFormatThreeHasItsStamps() throws IOException {
-        Path directory = root.resolve("state");
-        golden(3).unpack(Files.createDirectories(new StateDirectory(directory).current()));
-
-        try (var state = new Applier(directory, RocksBackend::open, ApplyObserver.NONE);
+        try (var state = open(3);
                 ReadView view = state.open()) {
             long time = Instant.parse("2026-12-28T08:14:35.575Z").toEpochMilli();
             Author alice = Author.of("", "alice", "kubectl", "", "", "");
@@ -49,15 +47,34 @@ final class GoldenArchivesTest {
     /// Revision 3 was written while the clock was a year ahead.
     @Test
     void anArchiveOfFormatFourHasItsCorrectedTimes() throws IOException {
-        Path directory = root.resolve("state");
-        golden(4).unpack(Files.createDirectories(new StateDirectory(directory).current()));
-
-        try (var state = new Applier(directory, RocksBackend::open, ApplyObserver.NONE);
+        try (var state = open(4);
                 ReadView view = state.open()) {
             assertThat(new Stamps(view).of(3).map(Stamp::timeMillis).map(Instant::ofEpochMilli))
                     .contains(Instant.parse("2026-12-30T09:09:11.260Z"));
             assertThat((int) (view.stateHash().hash() >>> Integer.SIZE)).isEqualTo(0xc024f21c);
         }
+    }
+
+    /// Of a follower that has taken over from etcd 3.7, which has printed the ids and the hash.
+    @Test
+    void anArchiveOfFormatFiveHasItsPromotion() throws IOException {
+        try (var state = open(5);
+                ReadView view = state.open()) {
+            FollowState follow = state.follow().state();
+            assertThat(state.isComplete()).isTrue();
+            assertThat(follow.phase()).isEqualTo(FollowState.Phase.PROMOTED);
+            assertThat(follow.source().clusterId()).isEqualTo(8032073903102581438L);
+            assertThat(Long.toUnsignedString(follow.fence().id()))
+                    .isEqualTo("18346556555689721857");
+            assertThat(follow.revision()).isEqualTo(6);
+            assertThat(view.hashKv(6)).isEqualTo(1607010883);
+        }
+    }
+
+    private Applier open(int format) throws IOException {
+        Path directory = root.resolve("state");
+        golden(format).unpack(Files.createDirectories(new StateDirectory(directory).current()));
+        return new Applier(directory, RocksBackend::open, ApplyObserver.NONE);
     }
 
     private SnapshotFile golden(int format) throws IOException {

@@ -91,7 +91,7 @@ final class FollowSettingsTest {
                     --follow=a:1 --follow-cert=FILE | need each other
                     --follow=a:1 --follow-key=FILE | need each other
                     --follow=a:1 --max-storage-format=4 | needs 5
-                    --follow=a:1 --follow-check-interval=-1s | --follow-check-interval
+                    --follow=a:1 --follow-check-interval=soon | is not a duration
                     """)
     void wrongFlagsAreRefused(String flags, String problem) {
         assertThat(problems(words(flags))).singleElement().asString().contains(problem);
