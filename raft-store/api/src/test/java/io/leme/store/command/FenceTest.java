@@ -17,6 +17,14 @@ final class FenceTest {
     }
 
     @Test
+    void aLaterAttemptIsNotTakenForAnotherFollower() {
+        assertThat(List.of(FIRST.next().alarm(), new Alarm(-1, Alarm.Kind.CORRUPT)))
+                .noneMatch(FIRST::isOfOtherFollower);
+        assertThat(List.of(Fence.initial(0).next().alarm(), Fence.initial(-1).next().alarm()))
+                .allMatch(FIRST::isOfOtherFollower);
+    }
+
+    @Test
     void aFenceCoversOnlyTheAttemptsOfItsFollowerUpToItsOwn() {
         Fence second = FIRST.next();
 

@@ -55,11 +55,15 @@ final class FollowSettingsTest {
 
     @Test
     void withoutASourceTheOtherFlagsAreWarnedOf() {
-        StoreSettings settings = parse("--follow-forward-writes", "--follow-user=root:secret");
+        StoreSettings settings =
+                parse(
+                        "--follow-forward-writes",
+                        "--follow-user=root:secret",
+                        "--follow-password=secret");
 
         assertThat(settings.member().follow()).isEmpty();
         assertThat(settings.warnings())
-                .hasSize(2)
+                .anyMatch(warning -> warning.startsWith("--follow-forward-writes"))
                 .allMatch(warning -> warning.endsWith("there is no --follow"))
                 .noneMatch(warning -> warning.contains("secret"));
     }

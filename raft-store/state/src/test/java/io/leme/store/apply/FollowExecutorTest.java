@@ -90,6 +90,7 @@ final class FollowExecutorTest {
         assertConflict(events(created("a", 2, 0)));
 
         leader.copy(new FollowChange.SnapshotEnd(9, 8, 7));
+        assertThat(state.observer().calls).containsExactly("broken", "followed", "applied");
         assertThat(state.applier().isComplete()).isTrue();
         assertThat(leader.current().source().bumpRevision()).isEqualTo(7);
         assertConflict(new FollowChange.SnapshotRows(8, List.of(created("a", 9, 0))));
@@ -234,12 +235,13 @@ final class FollowExecutorTest {
     }
 
     @Test
-    void withoutSpaceNothingIsCopiedButAnAttemptCanBeAborted() {
+    void withoutSpaceAFollowerStillCompactsAndAborts() {
         leader.importAll(created("a", 2, 0));
         leader.move(FollowState::promoting);
         leader.accept(new SwitchAlarm(new Alarm(5, Alarm.Kind.NO_SPACE), true));
 
         assertRefused(new Copy(SESSION, events(created("b", 3, 0))), StoreError.NO_SPACE);
+        leader.copy(new FollowChange.Compaction(2));
         leader.move(from -> from.aborted(""));
     }
 
