@@ -11,10 +11,13 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
 import io.leme.client.maintenance.EndpointHealth;
+import io.leme.client.maintenance.FollowProgress;
 import io.leme.client.maintenance.HistoryHash;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.maintenance.Member;
 import io.leme.client.maintenance.MemberStatus;
+import io.leme.wire.follow.FollowGrpc;
+import io.leme.wire.follow.FollowStatusRequest;
 import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.HashKVResponse;
@@ -73,6 +76,20 @@ public record GrpcMaintenance(UnaryCalls calls) implements Maintenance {
                 ClusterGrpc.getMemberListMethod(),
                 MemberListRequest.newBuilder().setLinearizable(linearizable).build(),
                 answer -> answer.getMembersList().stream().map(GrpcMaintenance::member).toList());
+    }
+
+    @Override
+    public CompletableFuture<FollowProgress> followProgressAsync() {
+        return calls.read(
+                FollowGrpc.getStatusMethod(),
+                FollowStatusRequest.getDefaultInstance(),
+                wire ->
+                        new FollowProgress(
+                                FollowProgress.Phase.valueOf(wire.getPhase().name()),
+                                wire.getSourceEndpointsList(),
+                                wire.getSourceRevision(),
+                                Duration.ofNanos((long) (wire.getLagSeconds() * 1e9)),
+                                wire.getProblem()));
     }
 
     private EndpointChannel member(Endpoint endpoint) {

@@ -30,6 +30,16 @@ public interface Maintenance {
     /// @param linearizable read the list from the leader, so that it is up to date
     CompletableFuture<List<Member>> membersAsync(boolean linearizable);
 
+    /// Asks whether the cluster follows another one. This needs neither a leader nor that source.
+    /// etcd and older releases fail with `UNIMPLEMENTED`.
+    default CompletableFuture<FollowProgress> followProgressAsync() {
+        return CompletableFuture.completedFuture(FollowProgress.NONE);
+    }
+
+    default FollowProgress followProgress() {
+        return Await.answer(followProgressAsync());
+    }
+
     default MemberStatus status(Endpoint endpoint) {
         return Await.answer(statusAsync(endpoint));
     }

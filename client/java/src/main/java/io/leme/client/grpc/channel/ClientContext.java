@@ -45,7 +45,11 @@ public final class ClientContext implements AutoCloseable {
     /// asks for.
     public boolean renewsToken(StoreException failure) {
         UserAuthentication user = authentication;
-        if (user == null || !failure.is(ErrorReason.INVALID_AUTH_TOKEN)) {
+        // A client has no token if authentication was off when it asked, as on a new follower.
+        boolean refused =
+                failure.is(ErrorReason.INVALID_AUTH_TOKEN)
+                        || failure.text().equals("etcdserver: user name is empty");
+        if (user == null || !refused) {
             return false;
         }
         user.expire();
