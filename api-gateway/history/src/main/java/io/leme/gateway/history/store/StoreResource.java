@@ -25,10 +25,14 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The resource `stores`. Its subresource needs the request, which [StoresHandler] adds.
+/// The resource `stores`. Its subresource and the parameter `recent` need the request, which
+/// [StoresHandler] adds.
 public final class StoreResource implements Resource {
     static final String PLURAL = "stores";
     static final String TOP = "top";
@@ -36,18 +40,30 @@ public final class StoreResource implements Resource {
 
     private final StoreSources sources;
     private final Resource objects;
+    private final String since;
+    private final Map<ServedStore, RecentReadings> recent;
+    private final AtomicLong dueNanos;
     private final @Nullable Exchange exchange;
 
     public StoreResource(StoreSources sources) {
         this.sources = sources;
         this.exchange = null;
-        String since = now();
-        this.objects = new ComputedResource(describe(), () -> objects(since), sources.nanoTime());
+        this.since = HumanTime.format(sources.clock().instant(), ZoneOffset.UTC);
+        this.recent =
+                sources.stores().stream()
+                        .collect(Collectors.toMap(store -> store, _ -> new RecentReadings()));
+        this.dueNanos = new AtomicLong(sources.nanoTime().getAsLong());
+        this.objects = new ComputedResource(describe(), this::objects, sources.nanoTime());
+        sample();
     }
 
     private StoreResource(StoreResource unbound, Exchange exchange) {
         this.sources = unbound.sources;
-        this.objects = unbound.objects;
+        this.since = unbound.since;
+        this.recent = unbound.recent;
+        this.dueNanos = unbound.dueNanos;
+        this.objects =
+                new ComputedResource(unbound.definition(), this::objects, sources.nanoTime());
         this.exchange = exchange;
     }
 
@@ -137,25 +153,46 @@ public final class StoreResource implements Resource {
         return top.json();
     }
 
-    private List<ObjectNode> objects(String since) {
+    /// Keeps a reading of the counters if one is due. Requests call this, so that an idle gateway
+    /// has no timer for it.
+    void sample() {
+        long due = dueNanos.get();
+        long nanos = sources.nanoTime().getAsLong();
+        if (nanos - due >= 0
+                && dueNanos.compareAndSet(due, nanos + RecentReadings.INTERVAL.toNanos())) {
+            recent.forEach((store, readings) -> readings.add(reading(store)));
+        }
+    }
+
+    private List<ObjectNode> objects() {
         Map<ServedStore, StoreStatus> asked = new LinkedHashMap<>();
         sources.stores().stream()
                 .sorted(Comparator.comparing(ServedStore::name))
                 .forEach(store -> asked.put(store, new StoreStatus(store.client().maintenance())));
         List<ObjectNode> all = new ArrayList<>();
         asked.forEach((store, status) -> {
-            ObjectNode json = HistoryGroup.object(KIND, store.name()).put("time", now());
-            ObjectNode calls = json.putObject("calls").put("since", since);
-            ArrayNode bounds = calls.putArray("bucketSeconds");
-            IntStream.range(0, CallTimes.BUCKETS)
-                    .mapToDouble(CallTimes::boundSeconds)
-                    .forEach(bounds::add);
-            write(sources.calls().sum(store.holds(), false), calls.putObject("reads"));
-            write(sources.calls().sum(store.holds(), true), calls.putObject("writes"));
+            ObjectNode json = HistoryGroup.object(KIND, store.name()).setAll(reading(store));
             status.writeTo(json);
+            if (exchange != null && exchange.request().query().flag("recent").orElse(false)) {
+                Objects.requireNonNull(recent.get(store))
+                        .writeTo(json, store.client().history(), sources.clock().instant());
+            }
+
             all.add(json);
         });
         return all;
+    }
+
+    private ObjectNode reading(ServedStore store) {
+        ObjectNode json = RecentReadings.at(sources.clock().instant());
+        ObjectNode calls = json.putObject("calls").put("since", since);
+        ArrayNode bounds = calls.putArray("bucketSeconds");
+        IntStream.range(0, CallTimes.BUCKETS)
+                .mapToDouble(CallTimes::boundSeconds)
+                .forEach(bounds::add);
+        write(sources.calls().sum(store.holds(), false), calls.putObject("reads"));
+        write(sources.calls().sum(store.holds(), true), calls.putObject("writes"));
+        return json;
     }
 
     private static void write(CallTimes times, ObjectNode json) {
@@ -165,9 +202,5 @@ public final class StoreResource implements Resource {
         IntStream.range(0, CallTimes.BUCKETS)
                 .mapToLong(times::countUpTo)
                 .forEach(json.putArray("buckets")::add);
-    }
-
-    private String now() {
-        return HumanTime.format(sources.clock().instant(), ZoneOffset.UTC);
     }
 }

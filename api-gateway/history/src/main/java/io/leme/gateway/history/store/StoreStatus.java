@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.client.config.Endpoint;
 import io.leme.client.error.StoreException;
+import io.leme.client.maintenance.FollowProgress;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.maintenance.Member;
 import io.leme.client.maintenance.MemberStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,35 +18,51 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 
-/// Asks a store for its members and their status, with etcd's API alone. It asks all endpoints at
-/// once and waits only briefly, because it is most needed when members are down.
+/// Asks a store for its members and their status, and how far it is behind its source. It asks all
+/// endpoints at once and waits only briefly, because it is most needed when members are down.
 public final class StoreStatus {
     private static final long PATIENCE_SECONDS = 2;
 
     private final CompletableFuture<List<Member>> members;
+    private final CompletableFuture<FollowProgress> following;
     private final Map<Endpoint, CompletableFuture<MemberStatus>> statuses = new LinkedHashMap<>();
 
     /// Sends the requests.
     public StoreStatus(Maintenance store) {
         this.members = briefly(store.membersAsync(false));
+        this.following = briefly(store.followProgressAsync());
         store.endpoints().forEach(each -> statuses.put(each, briefly(store.statusAsync(each))));
     }
 
-    private static <T> CompletableFuture<T> briefly(CompletableFuture<T> call) {
+    /// Cancels a call that takes too long for a status.
+    public static <T> CompletableFuture<T> briefly(CompletableFuture<T> call) {
         CompletableFuture<T> answer = call.copy().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        var _ = answer.whenComplete((_, _) -> call.cancel(false));
+        var _ = answer.whenComplete((_, _) -> call.cancel(true));
         return answer;
     }
 
     /// Waits for the answers, and adds them to an object of the kind `Store`.
     public void writeTo(ObjectNode store) {
+        writeTo(store, (_, _) -> {});
+    }
+
+    /// @param more adds to the status of the member that has answered at an endpoint
+    public void writeTo(ObjectNode store, BiConsumer<Endpoint, ObjectNode> more) {
         List<String> errors = new ArrayList<>();
-        Map<Long, MemberStatus> answers = new LinkedHashMap<>();
+        List<MemberStatus> answers = new ArrayList<>();
+        Map<Long, ObjectNode> byMember = new HashMap<>();
         statuses.forEach((endpoint, call) ->
                 await(call, endpoint.toString(), errors)
-                        .ifPresent(status -> answers.put(status.identity().memberId(), status)));
-        answers.values().stream()
+                        .ifPresent(status -> {
+                            ObjectNode json = store.objectNode();
+                            write(status, json);
+                            more.accept(endpoint, json);
+                            answers.add(status);
+                            byMember.put(status.identity().memberId(), json);
+                        }));
+        answers.stream()
                 .max(
                         Comparator.<MemberStatus>comparingLong(each -> each.identity().revision())
                                 .thenComparingLong(each -> each.raft().term())
@@ -56,10 +74,23 @@ public final class StoreStatus {
             json.put("id", Long.toHexString(member.id())).put("name", member.name());
             member.clientUrls().forEach(json.putArray("clientURLs")::add);
             json.put("learner", member.learner());
-            Optional.ofNullable(answers.get(member.id()))
-                    .ifPresent(status -> write(status, json.putObject("status")));
+            Optional.ofNullable(byMember.get(member.id()))
+                    .ifPresent(status -> json.set("status", status));
+        }
+        // etcd lacks this call, and a store that is down has its errors already.
+        FollowProgress progress = following.exceptionally(_ -> FollowProgress.NONE).join();
+        if (progress.phase() != FollowProgress.Phase.NONE) {
+            writeProgress(progress, store.putObject("follow"));
         }
         errors.forEach(store.putArray("errors")::add);
+    }
+
+    private static void writeProgress(FollowProgress progress, ObjectNode json) {
+        json.put("phase", progress.phase().name())
+                .put("sourceRevision", Long.toString(progress.sourceRevision()))
+                .put("lagSeconds", progress.lag().toNanos() / 1e9)
+                .put("problem", progress.problem());
+        progress.sourceEndpoints().forEach(json.putArray("sourceEndpoints")::add);
     }
 
     private static void writeSummary(MemberStatus status, ObjectNode store) {
@@ -67,7 +98,8 @@ public final class StoreStatus {
         if (status.raft().leaderId() != 0) {
             store.put("leader", Long.toHexString(status.raft().leaderId()));
         }
-        store.put("sizeBytes", status.size().totalBytes());
+        store.put("sizeBytes", status.size().totalBytes())
+                .put("quotaBytes", status.size().quotaBytes());
     }
 
     private static void write(MemberStatus status, ObjectNode json) {

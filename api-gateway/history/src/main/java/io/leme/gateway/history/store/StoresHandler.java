@@ -20,9 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 
-/// Counts the gets, lists and watches of stored objects, and gives `stores/NAME/top` its request.
-/// Any request that fails counts as a read, because the store sees at most the gateway's own read
-/// of the object then.
+/// Counts the gets, lists and watches of stored objects, and gives `stores` its request. Any
+/// request that fails counts as a read, because the store sees at most the gateway's own read of
+/// the object then.
 ///
 /// Reads are counted only while a client is polling `top`. Watches are always wrapped, because
 /// polling may begin while they are open.
@@ -34,12 +34,15 @@ public record StoresHandler(StoreSources sources, StoreResource resource, Handle
 
     @Override
     public Reply handle(Exchange exchange) {
+        resource.sample();
         if (!(exchange.info() instanceof RequestInfo.OfResource info)) {
             return routes.handle(exchange);
         }
-        if (asksForTop(info)) {
-            // An audit log may have readers who may not list what the caller may.
-            exchange.audit().ifPresent(RequestAudit::omitResponse);
+        if (asksForStores(info)) {
+            if (info.subresource().equals(StoreResource.TOP)) {
+                // An audit log may have readers who may not list what the caller may.
+                exchange.audit().ifPresent(RequestAudit::omitResponse);
+            }
             exchange.setResourceDecorator(_ -> resource.boundTo(exchange));
         }
         Reply reply;
@@ -56,9 +59,8 @@ public record StoresHandler(StoreSources sources, StoreResource resource, Handle
                 : reply;
     }
 
-    private static boolean asksForTop(RequestInfo.OfResource info) {
-        return info.subresource().equals(StoreResource.TOP)
-                && info.resource().equals(StoreResource.PLURAL)
+    private static boolean asksForStores(RequestInfo.OfResource info) {
+        return info.resource().equals(StoreResource.PLURAL)
                 && info.group().equals(HistoryGroup.VERSION.group())
                 && info.version().equals(HistoryGroup.VERSION.version());
     }

@@ -13,7 +13,7 @@ public record TopRequestOptions(KeyGrouping grouping, RowLimit limit) {
     /// @param root the prefix of the gateway's keys, with its slash. The store may have the keys of
     ///   others beside them, on which no permission in the gateway has a bearing.
     /// @throws ApiException BadRequest
-    static TopRequestOptions parse(QueryParameters query, String root) {
+    public static TopRequestOptions parse(QueryParameters query, String root) {
         String prefix = query.text("prefix").isEmpty() ? root : query.text("prefix");
         if (!prefix.startsWith(root)) {
             throw ApiErrors.badRequest("prefix must begin with " + root);

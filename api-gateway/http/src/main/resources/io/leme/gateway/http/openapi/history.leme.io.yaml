@@ -95,6 +95,7 @@ Store:
     revision: *revision
     leader: {type: string, description: The ID of the member that leads.}
     sizeBytes: &size {type: integer, description: The size of a member's state on disk.}
+    quotaBytes: {type: integer, description: The size at which the store refuses writes; 0 if it reports none.}
     members:
       type: array
       items:
@@ -116,6 +117,19 @@ Store:
               usedBytes: *count
               errors: *texts
     errors: {type: array, items: *text, description: What did not answer.}
+    follow:
+      type: object
+      description: Present if the store follows another cluster, or has taken over from one.
+      properties:
+        phase: {type: string, description: "IMPORTING, FOLLOWING, PROMOTING or PROMOTED."}
+        sourceEndpoints: *texts
+        sourceRevision: *revision
+        lagSeconds: {type: number, description: How long a revision of the source takes to arrive.}
+        problem: {type: string, description: Why the store makes no progress.}
+    recent:
+      type: array
+      description: With the parameter recent=true, earlier values of revision or calls, each with its time.
+      items: {type: object, x-kubernetes-preserve-unknown-fields: true}
     calls:
       type: object
       description: Counts the calls of this gateway to the store.
