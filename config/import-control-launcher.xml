@@ -39,6 +39,10 @@
     <allow pkg="io.leme.gateway.configfile"/>
     <allow pkg="io.leme.gateway.kubeconfig"/>
     <allow pkg="io.leme.launcher.terminal"/>
+    <!-- Serves the console of a store. -->
+    <subpackage name="console">
+      <allow pkg="io.leme.gateway.http"/>
+    </subpackage>
   </subpackage>
 
   <!-- The script compiles it without Maven. -->

@@ -4,6 +4,8 @@ import { ApiError, connected, session } from "./api/client";
 import { discover } from "./api/kinds";
 import { signOut } from "./api/session";
 import { ClusterPage } from "./cluster/cluster-page";
+import { KeysPage } from "./keys/keys-page";
+import { BARE_STORE, SERVER } from "./model/backend";
 import { hashOf, PAGES, type Route } from "./model/route";
 import { SignIn } from "./sign-in";
 import { StorePage } from "./store/store-page";
@@ -14,7 +16,7 @@ import { Notice, Pending } from "./ui/notices";
 import { closePanel } from "./ui/panel";
 import { switchTheme, theme } from "./ui/theme";
 
-const TITLES = { store: "Store", cluster: "Cluster", timeline: "History" };
+const TITLES = { store: "Store", cluster: "Cluster", timeline: "History", keys: "Keys" };
 
 export function App() {
   const current = useObservable(session);
@@ -25,7 +27,6 @@ export function App() {
 function Console({ user }: { user: string }) {
   const current = useObservable(route);
   const online = useObservable(connected);
-  const discovery = useLoaded("discovery", discover, { everyMillis: 30_000 });
   useEffect(() => {
     addEventListener("keydown", onShortcut);
     return () => removeEventListener("keydown", onShortcut);
@@ -33,27 +34,30 @@ function Console({ user }: { user: string }) {
   useEffect(() => {
     document.title = `${TITLES[current.page]} · Leme`;
   }, [current.page]);
-  const Page = { store: StorePage, cluster: ClusterPage, timeline: HistoryPage }[current.page];
+  const Page = !BARE_STORE ? GatewayPage : current.page === "keys" ? KeysPage : StorePage;
   return (
     <>
       <Masthead current={current} user={user} />
       {!online && (
         <p class="banner" role="alert">
-          The gateway does not answer, so this page may be out of date. Trying again…
+          {SERVER} does not answer, so this page may be out of date. Trying again…
         </p>
       )}
       <main>
         <h1 class="unseen">{TITLES[current.page]}</h1>
-        {discovery.value ? (
-          <Guarded route={current}>
-            <Page route={current} discovery={discovery.value} />
-          </Guarded>
-        ) : (
-          <Pending error={discovery.error} />
-        )}
+        <Guarded route={current}>
+          <Page route={current} />
+        </Guarded>
       </main>
     </>
   );
+}
+
+function GatewayPage(props: { route: Route }) {
+  const { value, error } = useLoaded("discovery", discover, { everyMillis: 30_000 });
+  if (props.route.page === "store") return <StorePage {...props} />;
+  const Page = props.route.page === "timeline" ? HistoryPage : ClusterPage;
+  return value ? <Page {...props} discovery={value} /> : <Pending error={error} />;
 }
 
 /** An exception while a page is drawn would otherwise freeze the whole console. */
@@ -94,9 +98,10 @@ function Masthead({ current, user }: { current: Route; user: string }) {
   );
 }
 
-/** The kind and the namespace go along to another page. */
+/** The kind, the namespace and the prefix go along to another page. */
 function hashOfPage(page: Route["page"]): string {
-  return hashOf({ page, kind: route.value.kind, namespace: route.value.namespace });
+  const { kind, namespace, prefix } = route.value;
+  return hashOf({ page, kind, namespace, prefix });
 }
 
 function onShortcut(event: KeyboardEvent): void {

@@ -1,5 +1,5 @@
 import { h, render } from "preact";
-import { restoreSession, signInWithLink } from "./api/session";
+import { borrowSession, restoreSession, signInWithLink } from "./api/session";
 import { App } from "./app";
 import { readAddress } from "./ui/navigation";
 import { followTheme } from "./ui/theme";
@@ -16,4 +16,5 @@ followTheme();
 restoreSession();
 addEventListener("hashchange", () => void followAddress());
 await followAddress();
+await borrowSession();
 render(<App />, document.body.appendChild(document.createElement("div")));

@@ -1,7 +1,8 @@
-import { h } from "preact";
+import { Fragment, h } from "preact";
 import { useState } from "preact/hooks";
 import { signInReason } from "./api/client";
 import { signInWithToken } from "./api/session";
+import { BARE_STORE } from "./model/backend";
 import { useObservable } from "./ui/hooks";
 
 export function SignIn() {
@@ -22,22 +23,30 @@ export function SignIn() {
             {reason}
           </p>
         )}
-        <p class="muted">
-          Open the link that <code>leme console</code> prints, or paste a token that the gateway
-          accepts. The console can do what that user may do.
-        </p>
-        <label>
-          Bearer token
-          <input
-            type="password"
-            autocomplete="off"
-            autofocus
-            required
-            value={token}
-            onInput={(event) => setToken(event.currentTarget.value)}
-          />
-        </label>
-        <button class="primary">Sign in</button>
+        {BARE_STORE ? (
+          <p class="muted">
+            Start <code>leme console</code> again, and open the link that it prints.
+          </p>
+        ) : (
+          <>
+            <p class="muted">
+              Open the link that <code>leme console</code> prints, or paste a token that the gateway
+              accepts. The console can do what that user may do.
+            </p>
+            <label>
+              Bearer token
+              <input
+                type="password"
+                autocomplete="off"
+                autofocus
+                required
+                value={token}
+                onInput={(event) => setToken(event.currentTarget.value)}
+              />
+            </label>
+            <button class="primary">Sign in</button>
+          </>
+        )}
       </form>
     </main>
   );

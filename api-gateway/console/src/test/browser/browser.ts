@@ -19,7 +19,7 @@ export function startBrowser(): Promise<Browser> {
     "--disable-sync",
     "--no-first-run",
     "--no-proxy-server",
-    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost",
+    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
   ];
   return chromium.launch({ executablePath, args });
 }
@@ -30,8 +30,13 @@ export function startBrowser(): Promise<Browser> {
  */
 export async function openTab(browser: Browser, origin: string, problems: string[]): Promise<Page> {
   const viewport = { width: 1280, height: 720 };
-  const page = await browser.newPage({ viewport, ignoreHTTPSErrors: true, colorScheme: "light" });
-  page.setDefaultTimeout(TIMEOUT_MILLIS);
+  const context = await browser.newContext({
+    viewport,
+    ignoreHTTPSErrors: true,
+    colorScheme: "light",
+  });
+  context.setDefaultTimeout(TIMEOUT_MILLIS);
+  const page = await context.newPage();
   page.on("request", (request) => {
     if (new URL(request.url()).origin !== origin) problems.push(`request to ${request.url()}`);
   });
@@ -61,4 +66,16 @@ export async function tabTo(target: Locator): Promise<void> {
 export async function activate(target: Locator): Promise<void> {
   await tabTo(target);
   await target.page().keyboard.press("Enter");
+}
+
+/** With a folder in `SCREENSHOTS`, the tests write pictures there. */
+export const screenshots = process.env.SCREENSHOTS;
+
+export async function screenshot(page: Page, name: string): Promise<void> {
+  if (screenshots) await page.screenshot({ path: `${screenshots}/console-${name}.png` });
+}
+
+/** The browser logs each failed request. This takes out those that a test has caused. */
+export function expectFailures(problems: string[], pattern: RegExp): void {
+  problems.push(...problems.splice(0).filter((problem) => !pattern.test(problem)));
 }

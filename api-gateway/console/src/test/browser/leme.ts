@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import { request } from "node:https";
+import { type AddressInfo, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
 
 const OPTIONS =
@@ -18,29 +21,66 @@ export interface Leme {
   stop: () => Promise<void>;
 }
 
-/** `LEME_UP` in the environment replaces the command `./leme up`, which runs in the source tree. */
-export async function startLeme(): Promise<Leme> {
-  const command = `exec ${process.env.LEME_UP ?? "./leme up"} ${OPTIONS}`;
-  const child = spawn(command, { shell: true, cwd: "../.." });
+/**
+ * Runs `./leme` in the source tree, or the command in `LEME`, and waits until it has printed a
+ * match of `ready`.
+ */
+export async function startCommand(words: string, ready: RegExp) {
+  const child = spawn(`exec ${process.env.LEME ?? "./leme"} ${words}`, {
+    shell: true,
+    cwd: "../..",
+  });
+  process.on("exit", () => child.kill());
   const ended = once(child, "close");
   let log = "";
-  const ready = new Promise<void>((resolve) => {
+  const printed = new Promise<string>((resolve) => {
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding("utf8").on("data", (chunk: string) => {
         log += chunk;
-        if (log.includes("Stop with Ctrl-C")) resolve();
+        const found = ready.exec(log);
+        if (found) resolve(found[0]);
       });
     }
   });
-  await Promise.race([ready, ended.then(() => assert.fail(`leme up has ended:\n${log}`))]);
-  const link = valueOf("console ", log);
+  const match = await Promise.race([
+    printed,
+    ended.then(() => assert.fail(`leme ${words} has ended:\n${log}`)),
+  ]);
+  const stop = async () => {
+    child.kill();
+    await ended;
+  };
+  return { match, log: () => log, stop };
+}
+
+/** Starts a store of one member that syncs its log. */
+export async function startStore(name: string, flags: string) {
+  const servers = [createServer(), createServer()];
+  await Promise.all(servers.map((each) => once(each.listen(0, "127.0.0.1"), "listening")));
+  const [url = "", peer = ""] = servers.map(
+    (each) => `http://127.0.0.1:${(each.address() as AddressInfo).port}`,
+  );
+  await Promise.all(servers.map((each) => once(each.close(), "close")));
+  const folder = mkdtempSync(join(tmpdir(), "leme-console-"));
+  process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
+  const words = [
+    `store --name ${name} --data-dir '${folder}' --exit-on-stdin-close ${flags}`,
+    `--listen-client-urls ${url} --advertise-client-urls ${url} --listen-peer-urls ${peer}`,
+    `--initial-advertise-peer-urls ${peer} --initial-cluster ${name}=${peer}`,
+  ];
+  return { url, ...(await startCommand(words.join(" "), /ready to serve/)) };
+}
+
+export async function startLeme(): Promise<Leme> {
+  const { log, stop } = await startCommand(`up ${OPTIONS}`, /Stop with Ctrl-C/);
+  const link = valueOf("console ", log());
   const { origin } = new URL(link);
-  const kubeconfig = readFileSync(valueOf("kubeconfig ", log), "utf8");
+  const kubeconfig = readFileSync(valueOf("kubeconfig ", log()), "utf8");
   const ca = Buffer.from(valueOf("certificate-authority-data:", kubeconfig), "base64");
   return {
     link,
     origin,
-    log: () => log,
+    log,
     async call(method, path, body) {
       const headers = {
         Authorization: `Bearer ${valueOf("token:", kubeconfig)}`,
@@ -55,10 +95,7 @@ export async function startLeme(): Promise<Leme> {
       assert.ok((response.statusCode ?? 500) < 300, `${method} ${path}: ${answer}`);
       return answer;
     },
-    async stop() {
-      child.stdin.end();
-      await ended;
-    },
+    stop,
   };
 }
 

@@ -1,50 +1,21 @@
 import assert from "node:assert/strict";
-import { after, afterEach, test } from "node:test";
-import { activate, openTab, startBrowser, tabTo } from "./browser";
-import { startLeme } from "./leme";
+import { test } from "node:test";
+import { activate, expectFailures, openTab, screenshot, screenshots, tabTo } from "./browser";
+import {
+  browser,
+  deployment,
+  filterBy,
+  leme,
+  open,
+  page,
+  panel,
+  problems,
+  row,
+} from "./story-setup";
 
 const DEPLOYMENTS = "/apis/apps/v1/namespaces/shop/deployments";
 const ROLES = "/apis/rbac.authorization.k8s.io/v1/namespaces/shop/roles";
 const MARKUP = `<img src=x onerror="alert(1)"><b>a,b=c?#&amp;`;
-
-/** With `--screenshots=FOLDER`, the story writes the pictures of the manual there. */
-const screenshots = process.argv.find((each) => each.startsWith("--screenshots="))?.split("=")[1];
-
-const [leme, browser] = await Promise.all([startLeme(), startBrowser()]);
-const problems: string[] = [];
-const page = await openTab(browser, leme.origin, problems);
-const panel = page.getByRole("complementary");
-const row = (text: string | RegExp) => page.getByRole("row").filter({ hasText: text });
-const open = (route: string) => page.goto(`${leme.origin}/console/#/${route}`);
-
-afterEach(() => assert.deepEqual(problems.splice(0), []));
-after(() => Promise.all([browser.close(), leme.stop()]));
-
-async function screenshot(name: string): Promise<void> {
-  if (screenshots) await page.screenshot({ path: `${screenshots}/console-${name}.png` });
-}
-
-/** The browser logs each failed request. This takes out those that a test has caused. */
-function expectFailures(pattern: RegExp): void {
-  problems.push(...problems.splice(0).filter((problem) => !pattern.test(problem)));
-}
-
-async function filterBy(text: string): Promise<void> {
-  await page.getByRole("searchbox").waitFor();
-  await page.keyboard.press("/");
-  await page.keyboard.type(text);
-}
-
-function deployment(name: string, replicas: number) {
-  const labels = { app: name };
-  const containers = [{ name, image: `shop/${name}:1.4` }];
-  const template = { metadata: { labels }, spec: { containers } };
-  const strategy = { type: "Recreate" };
-  return {
-    metadata: { name },
-    spec: { replicas, strategy, selector: { matchLabels: labels }, template },
-  };
-}
 
 test("the link signs in and leaves the address, and the session outlasts a reload", async () => {
   await page.goto(leme.link);
@@ -60,9 +31,25 @@ test("an app that is deployed appears in the live table", async () => {
   await leme.call("POST", DEPLOYMENTS, deployment("cart", 4));
   await leme.call("POST", DEPLOYMENTS, deployment("search", 2));
   await row("Running").nth(8).waitFor();
-  await page.getByLabel("Kind").selectOption("deployments.apps");
-  await row(/web\s*3\/3/).waitFor();
-  await page.goBack();
+});
+
+test("kinds are searched, and a Deployment shows its pods", async () => {
+  const options = page.getByRole("listbox").getByRole("option");
+  await page.getByRole("combobox", { name: "Kind" }).click();
+  await page.keyboard.type("role bind");
+  assert.equal(await options.count(), 2);
+  await screenshot(page, "kinds");
+  await options.getByText("ClusterRoleBinding").click();
+  await row("cluster-admin").waitFor();
+  await page.keyboard.type("deploy\n");
+  await row(/web\s*3\/3/).click();
+  const pods = panel.getByRole("list", { name: "Pods" });
+  await pods.getByText("Running").nth(2).waitFor();
+  assert.equal(await pods.getByRole("link").count(), 3);
+  await screenshot(page, "deployment");
+  await pods.getByRole("link", { name: /^web-/ }).first().click();
+  await panel.getByText("Pod in shop").waitFor();
+  await open("cluster");
 });
 
 test("a second change breaks it, and a pod shows its owners and events", async () => {
@@ -75,7 +62,7 @@ test("a second change breaks it, and a pod shows its owners and events", async (
   await page.keyboard.press("Enter");
   await panel.getByText("InspectFailed").waitFor();
   await panel.getByRole("link", { name: "web", exact: true }).waitFor();
-  await screenshot("cluster");
+  await screenshot(page, "cluster");
   await activate(panel.getByRole("link", { name: "web", exact: true }));
   await row(/web\s*0\/3/).waitFor();
   await page.goBack();
@@ -100,6 +87,8 @@ test("the app is seen as it was before, and compared with now", async () => {
   const change = page.url();
   await activate(panel.getByRole("link", { name: "Before" }));
   await row(/web\s*3\/3/).waitFor();
+  await panel.getByRole("list", { name: "Pods" }).getByText("Running").nth(2).waitFor();
+  await page.getByText(/^History begins at /).waitFor();
   await tabTo(page.getByRole("slider"));
   await page.keyboard.press("End");
   await row(/web\s*0\/3/).waitFor();
@@ -117,10 +106,10 @@ test("an undo shows a preview, and makes the app available again", async () => {
   // The address opens a row that is far down, so the table scrolls there.
   await page.getByRole("row", { selected: true }).waitFor();
   await panel.getByText("deploy-script/1.0").waitFor();
-  await screenshot("timeline");
+  await screenshot(page, "timeline");
   await activate(panel.getByRole("button", { name: "Undo…" }));
   await dialog.getByRole("insertion").getByText("shop/web:1.4").waitFor();
-  await screenshot("undo");
+  await screenshot(page, "undo");
   assert.match(await leme.call("GET", `${DEPLOYMENTS}/web`), /shop\/Web:1.5/);
   await activate(dialog.getByRole("button", { name: "Undo the change" }));
   await panel.getByText("The change has been undone.").waitFor();
@@ -171,7 +160,7 @@ test("an undo is tried first, and a risk has to be accepted", async () => {
   await dialog.getByText(/refuses the undo.*immutable/).waitFor();
   assert.deepEqual(await dialog.getByRole("button").allTextContents(), ["Cancel"]);
   await dialog.getByRole("button").click();
-  expectFailures(/422/);
+  expectFailures(problems, /422/);
 
   const secrets = "/api/v1/namespaces/shop/secrets";
   const type = "bootstrap.kubernetes.io/token";
@@ -236,11 +225,23 @@ test("the store shows its leader, its rates and who writes, also in the dark the
     await answered;
   }
   assert.equal(await page.evaluate(() => document.documentElement.style.colorScheme), "dark");
-  await screenshot("store");
+  await screenshot(page, "store");
   await page.getByRole("link", { name: "Watches" }).click();
   await page.getByRole("figure", { name: "Clients at the gateway" }).waitFor();
   await page.getByRole("link", { name: "Space" }).click();
   await page.getByRole("figure", { name: "Present values" }).getByText("pods/shop/").waitFor();
+});
+
+test("a second tab has the session, and plots before its second reading", async () => {
+  const second = await page.context().newPage();
+  let readings = 0;
+  await second.route(/\/stores$/, (route) => (readings++ === 0 ? route.continue() : undefined));
+  await second.goto(`${leme.origin}/console/#/store`);
+  await second.getByText(/all writers \d/).waitFor();
+  await second.getByText(/writes \d/).waitFor();
+  await screenshot(second, "second-tab");
+  assert.ok(!JSON.stringify(await page.context().storageState()).includes("leme-console."));
+  await second.close();
 });
 
 test("heartbeats are folded, and a moment can be typed", async () => {
@@ -273,11 +274,16 @@ test("the link works only once, and a user without rights sees nothing", async (
   await other.getByText(/cannot get resource "moments"/).waitFor();
   await other.keyboard.press("1");
   await other.getByText(/cannot list resource "stores"/).waitFor();
-  await other.getByRole("button", { name: "Sign out" }).click();
+  // A second tab does not store a pasted token, and signs both tabs out.
+  const second = await other.context().newPage();
+  await second.goto(other.url());
+  await second.getByText(/cannot list resource "stores"/).waitFor();
+  assert.equal(await second.evaluate(() => sessionStorage.length), 0);
+  await second.getByRole("button", { name: "Sign out" }).click();
   await other.getByLabel("Bearer token").waitFor();
   assert.equal(await other.evaluate(() => sessionStorage.length), 0);
-  await other.close();
-  expectFailures(/status of 40[13]/);
+  await other.context().close();
+  expectFailures(problems, /status of 40[13]/);
 });
 
 test("the page says when the gateway is gone, whose log has no error", async () => {
@@ -288,5 +294,5 @@ test("the page says when the gateway is gone, whose log has no error", async () 
   await page.getByRole("alert").getByText("The gateway does not answer").waitFor();
   await row("node-3").waitFor();
   await page.close();
-  expectFailures(/Failed to load resource/);
+  expectFailures(problems, /Failed to load resource/);
 });

@@ -3,3 +3,4 @@ import "./change-feed.test";
 import "./live-table.test";
 import "./model.test";
 import "./packaging.test";
+import "./values.test";

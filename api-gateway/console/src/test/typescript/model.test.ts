@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Change, changeSelector } from "../../main/typescript/api/history";
-import { pathOf } from "../../main/typescript/api/kinds";
+import { pathOf, selectorText } from "../../main/typescript/api/kinds";
 import type { Store } from "../../main/typescript/api/stores";
 import { changeRow, foldHeartbeats, summary, valueText } from "../../main/typescript/model/changes";
 import { hashOf, parseRoute } from "../../main/typescript/model/route";
 import { filtered, type Row, RowOrder, sortKey } from "../../main/typescript/model/rows";
-import { sampleBetween } from "../../main/typescript/model/samples";
+import { sampleBetween, samplesOf } from "../../main/typescript/model/samples";
 import { formatAge, parseMoment } from "../../main/typescript/model/time";
 import { formatBytes, formatSeconds } from "../../main/typescript/model/units";
 import { withoutManagedFields } from "../../main/typescript/model/yaml";
@@ -138,4 +138,33 @@ test("rates and quantiles come from the difference of two readings", () => {
     [50, 50, 1.5, 2, null],
   );
   assert.equal(sampleBetween(before, reading(2, 200, [0, 0], "restart")).writes, null);
+});
+
+test("a long interval is drawn from the start of the plot", () => {
+  const reading = (second: number, revision: string) => ({
+    time: new Date(second * 1000).toISOString(),
+    revision,
+  });
+  const samples = samplesOf([
+    reading(1001, "2005"),
+    reading(0, "0"),
+    reading(1000, "2000"),
+    reading(1000.1, "2004"),
+  ]);
+  assert.deepEqual(
+    samples.map(({ seconds, revisions }) => [seconds, revisions].join()),
+    ["701,2", "1000,2", "1001,5"],
+  );
+});
+
+test("a label selector is written with all of its operators", () => {
+  const matchExpressions = [
+    { key: "b", operator: "NotIn", values: ["1", "2"] },
+    { key: "c", operator: "Exists" },
+    { key: "d", operator: "DoesNotExist" },
+  ];
+  assert.equal(
+    selectorText({ matchLabels: { a: "1" }, matchExpressions }),
+    "a=1,b notin (1,2),c,!d",
+  );
 });

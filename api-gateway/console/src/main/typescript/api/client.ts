@@ -1,3 +1,4 @@
+import { SERVER } from "../model/backend";
 import { Observable } from "../model/observable";
 
 export interface Session {
@@ -5,6 +6,8 @@ export interface Session {
   user: string;
   /** Whether the gateway issued the token for a link, and so can revoke it. */
   issued: boolean;
+  /** Whether it comes from another tab. */
+  borrowed?: boolean;
 }
 
 export const session = new Observable<Session | undefined>(undefined);
@@ -72,7 +75,7 @@ export async function send(path: string, options: Options = {}): Promise<Respons
     });
   } catch {
     if (!options.signal?.aborted) connected.set(false);
-    throw new ApiError(0, "The gateway does not answer.");
+    throw new ApiError(0, `${SERVER} does not answer.`);
   }
   connected.set(true);
   if (response.ok) return response;
@@ -85,7 +88,7 @@ export async function send(path: string, options: Options = {}): Promise<Respons
 
 async function messageOf(response: Response): Promise<string> {
   const status = (await response.json().catch(() => null)) as { message?: string } | null;
-  return status?.message ?? `The gateway answered with status ${response.status}.`;
+  return status?.message ?? `${SERVER} answered with status ${response.status}.`;
 }
 
 export async function json<T>(path: string, options: Options = {}): Promise<T> {

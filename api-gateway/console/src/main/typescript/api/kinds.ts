@@ -11,6 +11,7 @@ export interface Kind {
   version: string;
   resource: string;
   name: string;
+  shortNames: string[];
   namespaced: boolean;
   watchable: boolean;
 }
@@ -47,6 +48,7 @@ interface Resource {
   resource: string;
   responseKind?: { kind: string };
   scope: string;
+  shortNames?: string[];
   verbs?: string[];
 }
 
@@ -59,12 +61,12 @@ export async function discover(signal: AbortSignal): Promise<Discovery> {
   for (const { metadata, versions } of lists.flatMap((list) => list.items)) {
     const group = metadata.name ?? "";
     for (const { version, resources = [] } of versions) {
-      for (const { resource, responseKind, scope, verbs = [] } of resources) {
+      for (const { resource, responseKind, scope, verbs = [], shortNames = [] } of resources) {
         const id = kindId({ group, resource });
         if (kinds.has(id) || !verbs.includes("list")) continue;
         const name = responseKind?.kind ?? resource;
         const [namespaced, watchable] = [scope === "Namespaced", verbs.includes("watch")];
-        kinds.set(id, { id, group, version, resource, name, namespaced, watchable });
+        kinds.set(id, { id, group, version, resource, name, shortNames, namespaced, watchable });
       }
     }
   }
@@ -111,4 +113,19 @@ export function pathOf(
 
 export function acceptAs(kind: "Table" | "PartialObjectMetadata" | "PartialObjectMetadataList") {
   return `application/json;as=${kind};g=meta.k8s.io;v=v1`;
+}
+
+export interface LabelSelector {
+  matchLabels?: Record<string, string>;
+  matchExpressions?: { key: string; operator: string; values?: string[] }[];
+}
+
+export function selectorText({ matchLabels = {}, matchExpressions = [] }: LabelSelector): string {
+  const expressions = matchExpressions.map(({ key, operator, values = [] }) => {
+    if (operator === "Exists") return key;
+    return operator === "DoesNotExist"
+      ? `!${key}`
+      : `${key} ${operator.toLowerCase()} (${values.join()})`;
+  });
+  return [...Object.entries(matchLabels).map((label) => label.join("=")), ...expressions].join();
 }

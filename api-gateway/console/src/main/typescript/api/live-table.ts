@@ -11,7 +11,7 @@ const WATCH_SECONDS = 120;
 const PUBLISH_MILLIS = 200;
 const accept = acceptAs("Table");
 
-interface Table {
+export interface Table {
   metadata: { resourceVersion?: string; continue?: string };
   columnDefinitions?: { name: string; priority: number }[] | null;
   rows?: TableRow[] | null;

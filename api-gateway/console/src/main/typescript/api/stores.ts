@@ -1,12 +1,13 @@
 import { json } from "./client";
 import { HISTORY_API } from "./kinds";
 
-/** Counters since the start of the gateway. The buckets are cumulative. */
-export interface Calls {
+/** Counters since the start of a process. The buckets are cumulative. */
+export interface Histogram {
   count: number;
-  failed: number;
   buckets: number[];
 }
+
+type Calls = Histogram & { failed: number };
 
 export interface Member {
   id: string;
@@ -17,20 +18,38 @@ export interface Member {
     version: string;
     revision: string;
     term: number;
+    appliedIndex: number;
+    /** Of its log to disk. Only the console of a bare store has them. */
+    syncs?: Histogram & { bucketSeconds: number[] };
     sizeBytes: number;
     errors?: string[];
   };
 }
 
-export interface Store {
-  metadata: { name: string };
+export interface Follow {
+  phase: string;
+  sourceEndpoints: string[];
+  sourceRevision: string;
+  lagSeconds: number;
+  problem: string;
+}
+
+/** What is known of a store at one time. */
+export interface Reading {
   time: string;
   revision?: string;
+  members?: Member[];
+  follow?: Follow;
+  calls?: { since: string; bucketSeconds: number[]; reads: Calls; writes: Calls };
+}
+
+export interface Store extends Reading {
+  metadata: { name: string };
   leader?: string;
   sizeBytes?: number;
-  members?: Member[];
+  quotaBytes?: number;
   errors?: string[];
-  calls: { since: string; bucketSeconds: number[]; reads: Calls; writes: Calls };
+  recent?: Reading[];
 }
 
 export interface Rate {
@@ -57,8 +76,13 @@ export interface Top {
   warnings?: string[];
 }
 
-export async function listStores(signal: AbortSignal): Promise<Store[]> {
-  return (await json<{ items: Store[] }>(`${HISTORY_API}/stores`, { signal })).items;
+export function isFollower(store: Store): store is Store & { follow: Follow } {
+  return store.follow !== undefined && store.follow.phase !== "PROMOTED";
+}
+
+export async function listStores(signal: AbortSignal, recent = false): Promise<Store[]> {
+  const path = `${HISTORY_API}/stores${recent ? "?recent=true" : ""}`;
+  return (await json<{ items: Store[] }>(path, { signal })).items;
 }
 
 export function getTop(store: string, sort: "count" | "bytes", signal: AbortSignal): Promise<Top> {

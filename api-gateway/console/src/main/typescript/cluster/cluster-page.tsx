@@ -1,7 +1,8 @@
 import { Fragment, h } from "preact";
 import type { Discovery } from "../api/kinds";
 import type { Route } from "../model/route";
-import { FilterInput, KindSelect, NamespaceSelect, Toggle } from "../ui/controls";
+import { FilterInput, NamespaceSelect, Toggle } from "../ui/controls";
+import { KindSelect } from "../ui/kind-select";
 import { ObjectTable } from "./object-table";
 
 export const DEFAULT_KIND = "pods";

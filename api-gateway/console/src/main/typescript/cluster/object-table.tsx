@@ -10,7 +10,7 @@ import { Footer } from "../ui/footer";
 import { Grid, type GridColumn } from "../ui/grid";
 import { useNow, useObservable, useTask } from "../ui/hooks";
 import { amend, navigate } from "../ui/navigation";
-import { Notice, Pending, Status, type Tone } from "../ui/notices";
+import { Notice, Pending, Status, toneOf } from "../ui/notices";
 import { ObjectPanel } from "./object-panel";
 
 const MAX_COLUMN_CHARACTERS = 56;
@@ -123,14 +123,6 @@ function gridColumn(column: Column, index: number, sort: string, now?: number): 
       );
     },
   };
-}
-
-function toneOf(column: string, text: string): Tone | undefined {
-  if (column === "Type") return text === "Warning" ? "warn" : undefined;
-  if (column !== "Status" || !text) return undefined;
-  if (/Err|Fail|BackOff|Invalid|NotReady|OOM|Evicted|Lost/.test(text)) return "bad";
-  if (/^(Running|Ready|Active|Bound|Available)$/.test(text)) return "good";
-  return /Pending|Creating|Init|Terminating|Unknown|Disabled/.test(text) ? "warn" : "idle";
 }
 
 function TablePhase({ state, moment }: { state: TableState; moment: string }) {

@@ -5,6 +5,7 @@ import {
   type Discovery,
   type Kind,
   kindOfOwner,
+  type LabelSelector,
   type Metadata,
   objectKey,
   type Owner,
@@ -15,6 +16,7 @@ import { formatTime } from "../model/time";
 import { useLoaded } from "../ui/hooks";
 import { Status } from "../ui/notices";
 import { Facts } from "../ui/panel";
+import { SelectedPods } from "./selected-pods";
 
 const MAX_OWNER_DEPTH = 5;
 const MAX_EVENTS = 200;
@@ -31,6 +33,7 @@ export interface ObjectProps {
 
 export interface ApiObject {
   metadata: Metadata;
+  spec?: { selector?: LabelSelector };
   /** Custom resources may have anything here. */
   status?: { conditions?: unknown } | null;
 }
@@ -48,7 +51,9 @@ interface ApiEvent {
 type Props = ObjectProps & { object: ApiObject };
 
 export function Overview(props: Props) {
-  const { metadata, status } = props.object;
+  const { metadata, spec, status } = props.object;
+  // In other groups, a selector may have another form or select other objects.
+  const selector = ["apps", "batch"].includes(props.kind.group) && spec?.selector;
   const { creationTimestamp: created, deletionTimestamp: deleted } = metadata;
   // Tools such as kubectl copy the values of a Secret into its annotations.
   const masked = props.kind.id === "secrets";
@@ -62,6 +67,7 @@ export function Overview(props: Props) {
           ["Labels", metadata.labels && <Labels labels={metadata.labels} />],
         ]}
       />
+      {selector && <SelectedPods {...props} selector={selector} namespace={metadata.namespace} />}
       <h3>Events</h3>
       <Events {...props} />
       {Array.isArray(status?.conditions) && <Conditions conditions={status.conditions} />}

@@ -1,10 +1,10 @@
 import { Fragment, h } from "preact";
-import type { Change, NetChange, ObjectReference } from "../api/history";
+import type { Change, Moment, NetChange, ObjectReference } from "../api/history";
 import { shortUser, userOf, valueText } from "../model/changes";
 import { formatTime } from "../model/time";
 import { countOf } from "../model/units";
 
-export function ChangeTime({ change: { time, revision } }: { change: Change }) {
+export function ChangeTime({ change: { time, revision } }: { change: Moment }) {
   if (!time) return <span>revision {revision}</span>;
   return (
     <time dateTime={time} title={time}>

@@ -63,18 +63,20 @@ export function MomentPicker({ label, field, value, oldest, newest }: Props) {
           }}
         />
       </label>
-      <span class="muted" title="The oldest moment that is kept">
-        {oldest.time && formatTime(oldest.time)}
-      </span>
-      <input
-        type="range"
-        aria-label={`${label}, as a revision`}
-        aria-valuetext={`revision ${revision ?? "unknown"}, ${time ?? "no time"}`}
-        min={oldest.revision}
-        max={newest.revision}
-        value={revision ?? oldest.revision}
-        onInput={(event) => setSlid(event.currentTarget.value)}
-      />
+      <div class="slider">
+        <input
+          type="range"
+          aria-label={`${label}, as a revision`}
+          aria-valuetext={`revision ${revision ?? "unknown"}, ${time ?? "no time"}`}
+          min={oldest.revision}
+          max={newest.revision}
+          value={revision ?? oldest.revision}
+          onInput={(event) => setSlid(event.currentTarget.value)}
+        />
+        <small>
+          History begins at {oldest.time ? formatTime(oldest.time) : `revision ${oldest.revision}`}
+        </small>
+      </div>
       <span class="muted revision">{revision && `revision ${revision}`}</span>
       <button aria-disabled={!value} onClick={() => navigate({ [field]: "" })}>
         {field === "at" ? "Now" : "Oldest"}

@@ -1,4 +1,9 @@
-export const PAGES = ["store", "cluster", "timeline"] as const;
+import { BARE_STORE } from "./backend";
+
+type Page = "store" | "cluster" | "timeline" | "keys";
+
+export const PAGES: Page[] = BARE_STORE ? ["store", "keys"] : ["store", "cluster", "timeline"];
+const HOME = BARE_STORE ? "store" : "cluster";
 
 const EMPTY = {
   /** The `id` of a kind. */
@@ -10,7 +15,7 @@ const EMPTY = {
   /** The name of a column; after a minus if the order is descending. */
   sort: "",
   wide: "",
-  /** The view of the history page. */
+  /** The view of the history page or the keys page. */
   view: "",
   /** The moment of the history page; empty for now. */
   at: "",
@@ -22,16 +27,18 @@ const EMPTY = {
   open: "",
   tab: "",
   store: "",
+  /** Of the keys page, where `from` begins a page of rows, and `at` one of versions. */
+  prefix: "",
 };
 
 /** What the console shows. All of it is in the address, as `#/PAGE?FIELD=VALUE`. */
-export type Route = typeof EMPTY & { page: (typeof PAGES)[number] };
+export type Route = typeof EMPTY & { page: Page };
 
 const FIELDS = Object.keys(EMPTY) as (keyof typeof EMPTY)[];
 
 export function parseRoute(hash: string): Route {
   const [, path, search] = /^#\/([^?]*)(.*)$/.exec(hash) ?? [];
-  const route: Route = { ...EMPTY, page: PAGES.find((page) => page === path) ?? "cluster" };
+  const route: Route = { ...EMPTY, page: PAGES.find((page) => page === path) ?? HOME };
   const query = new URLSearchParams(search);
   for (const field of FIELDS) route[field] = query.get(field) ?? "";
   return route;

@@ -22,6 +22,8 @@ interface Props {
   lines: Line[];
   samples: Sample[];
   format: (value: number) => string;
+  /** Why there is no value to draw. */
+  empty?: string;
 }
 
 /** Lines over time. The legend has the values under the pointer, or else the newest. */
@@ -55,6 +57,10 @@ export function Plot(props: Props) {
   return (
     <figure class="card">
       <figcaption>{props.title}</figcaption>
+      {samples.length > 1 &&
+        samples.every((sample) => lines.every(({ field }) => sample[field] === null)) && (
+          <p class="muted no-values">{props.empty}</p>
+        )}
       <div class="plot" ref={frame} aria-hidden />
       <ul class="legend">
         {lines.map(({ label, field, colour, dashed }) => {
@@ -102,7 +108,8 @@ function options(
     axes: [
       {
         ...axis,
-        size: 22,
+        size: 26,
+        gap: 9,
         space: 90,
         grid: { show: false },
         values: (_, ticks) => ticks.map((seconds) => formatTime(seconds * 1000).slice(-8)),

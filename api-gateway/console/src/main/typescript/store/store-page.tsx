@@ -1,30 +1,19 @@
 import { type ComponentChildren, h } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { listStores, type Member, type Store } from "../api/stores";
+import { type Follow, isFollower, listStores, type Member, type Store } from "../api/stores";
 import type { Route } from "../model/route";
-import { type Sample, sampleBetween } from "../model/samples";
-import { formatBytes, formatCount, formatRate, formatSeconds } from "../model/units";
+import { quantile } from "../model/samples";
+import { formatBytes, formatCount, formatSeconds } from "../model/units";
 import { useLoaded } from "../ui/hooks";
 import { navigate } from "../ui/navigation";
 import { Pending, Status } from "../ui/notices";
-import { type Line, Plot } from "./plot";
+import { Plots } from "./plots";
 import { TopSection } from "./top-section";
 
-/** Five minutes, at one a second. */
-const MAX_SAMPLES = 300;
-
-const REVISIONS: Line[] = [{ label: "all writers", field: "revisions", colour: "--accent" }];
-const CALLS: Line[] = [
-  { label: "writes", field: "writes", colour: "--accent" },
-  { label: "reads", field: "reads", colour: "--second" },
-  { label: "failed", field: "failures", colour: "--bad" },
-];
-const LATENCIES: Line[] = [
-  { label: "write median", field: "writeMedian", colour: "--accent" },
-  { label: "write p99", field: "writeP99", colour: "--accent", dashed: true },
-  { label: "read median", field: "readMedian", colour: "--second" },
-  { label: "read p99", field: "readP99", colour: "--second", dashed: true },
-];
+const PHASES: Record<string, string> = {
+  IMPORTING: "Importing a snapshot of",
+  FOLLOWING: "Following",
+  PROMOTING: "Taking over from",
+};
 
 export function StorePage({ route }: { route: Route }) {
   const { value: stores, error } = useLoaded("stores", listStores, { everyMillis: 1000 });
@@ -46,17 +35,21 @@ export function StorePage({ route }: { route: Route }) {
       {[...(error?.status ? [error.message] : []), ...(store.errors ?? [])].map((text) => (
         <p class="callout bad">{text}</p>
       ))}
+      {isFollower(store) && <Source follow={store.follow} />}
       <div class="overview">
         <Figures store={store} />
         <Members store={store} />
       </div>
       <Plots key={name} store={store} />
-      <TopSection route={route} store={name} />
+      {store.follow?.phase !== "IMPORTING" && <TopSection route={route} store={name} />}
     </div>
   );
 }
 
-function Figures({ store: { members = [], leader, revision, sizeBytes } }: { store: Store }) {
+function Figures({ store }: { store: Store }) {
+  const { members = [], leader, revision, sizeBytes, quotaBytes = 0 } = store;
+  // One member that reaches the quota stops the writes of all.
+  const used = Math.max(0, ...members.map(({ status }) => status?.sizeBytes ?? 0)) / quotaBytes;
   const leading = members.find(({ id }) => id === leader);
   const figures: [string, ComponentChildren][] = [
     ["Leader", leader ? (leading?.name ?? leader) : <Status tone="bad">None</Status>],
@@ -71,34 +64,57 @@ function Figures({ store: { members = [], leader, revision, sizeBytes } }: { sto
           <dd>{value}</dd>
         </div>
       ))}
+      <div class="quota">
+        <dt>Quota</dt>
+        {quotaBytes > 0 ? (
+          <dd>
+            <meter aria-label="Quota" value={used} low={0.8} high={0.95} optimum={0} />
+            {Math.round(100 * used)}% of {formatBytes(quotaBytes)}
+          </dd>
+        ) : (
+          <dd>No limit reported</dd>
+        )}
+      </div>
     </dl>
   );
 }
 
 function Members({ store }: { store: Store }) {
+  const { members = [] } = store;
+  const applied = Math.max(...members.map(({ status }) => status?.appliedIndex ?? 0));
+  const hasSyncs = members.some(({ status }) => status?.syncs);
   return (
     <div class="card members">
       <table aria-label="Members">
         <thead>
           <tr>
-            {["Member", "State", "Revision", "Term", "Size", "Version"].map((title) => (
-              <th scope="col">{title}</th>
-            ))}
+            {["Member", "State", "Revision", "Entries behind", "Term", "Size", "Version"].map(
+              (title) => (
+                <th scope="col">{title}</th>
+              ),
+            )}
+            {hasSyncs && (
+              <th scope="col" title="Since the member's start">
+                Sync p99
+              </th>
+            )}
           </tr>
         </thead>
         <tbody>
-          {store.members?.map((member) => (
+          {members.map((member) => (
             <tr key={member.id}>
               <th scope="row" class="name" title={member.clientURLs?.join(", ")}>
                 {member.name || member.id}
               </th>
               <td>
-                <MemberState member={member} leads={member.id === store.leader} />
+                <MemberState member={member} store={store} />
               </td>
               <td>{member.status && formatCount(Number(member.status.revision))}</td>
+              <td>{member.status && formatCount(applied - member.status.appliedIndex)}</td>
               <td>{member.status?.term}</td>
               <td>{member.status && formatBytes(member.status.sizeBytes)}</td>
               <td>{member.status?.version}</td>
+              {hasSyncs && <td>{syncP99(member)}</td>}
             </tr>
           ))}
         </tbody>
@@ -107,37 +123,34 @@ function Members({ store }: { store: Store }) {
   );
 }
 
-function MemberState({ member: { status, learner }, leads }: { member: Member; leads: boolean }) {
-  const role = leads ? "Leader" : learner ? "Learner" : "Follower";
+function MemberState({ member: { id, status, learner }, store }: { member: Member; store: Store }) {
+  const role = id === store.leader ? "Leader" : learner ? "Learner" : "Follower";
+  if (!status && !store.errors?.length)
+    return <Status tone="idle">{role}, not among the endpoints</Status>;
   if (!status) return <Status tone="warn">{role}, not reached</Status>;
   const errors = status.errors ?? [];
   return <Status tone={errors.length > 0 ? "bad" : "good"}>{[role, ...errors].join(", ")}</Status>;
 }
 
-function Plots({ store }: { store: Store }) {
-  const [samples, setSamples] = useState<Sample[]>([]);
-  const last = useRef(store);
-  useLayoutEffect(() => {
-    if (Date.parse(store.time) > Date.parse(last.current.time)) {
-      setSamples([...samples, sampleBetween(last.current, store)].slice(-MAX_SAMPLES));
-    }
-    last.current = store;
-  }, [store]);
+function Source({ follow }: { follow: Follow }) {
+  const { phase, problem, sourceEndpoints, sourceRevision, lagSeconds } = follow;
   return (
-    <div class="cards">
-      <Plot title="Revisions a second" lines={REVISIONS} samples={samples} format={formatRate} />
-      <Plot
-        title="This gateway's calls a second"
-        lines={CALLS}
-        samples={samples}
-        format={formatRate}
-      />
-      <Plot
-        title="Latency of those calls"
-        lines={LATENCIES}
-        samples={samples}
-        format={formatSeconds}
-      />
-    </div>
+    <section class="card source" aria-label="Source">
+      <strong>
+        <Status tone={problem ? "bad" : phase === "FOLLOWING" ? "good" : "warn"}>
+          {PHASES[phase] ?? phase} {sourceEndpoints.join(", ")}
+        </Status>
+      </strong>
+      <span>Lag {formatSeconds(lagSeconds)}</span>
+      {sourceRevision !== "0" && (
+        <span class="muted">Last seen at revision {formatCount(Number(sourceRevision))}</span>
+      )}
+      {problem && <p class="callout bad">{problem}</p>}
+    </section>
   );
+}
+
+function syncP99({ status }: Member): string {
+  const seconds = status?.syncs ? quantile(0.99, status.syncs, status.syncs.bucketSeconds) : null;
+  return seconds === null ? "–" : formatSeconds(seconds);
 }

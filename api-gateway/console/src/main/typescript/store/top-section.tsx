@@ -49,9 +49,10 @@ export function TopSection({ route, store }: { route: Route; store: string }) {
 function Charts({ top, tab }: { top: Top; tab: string }) {
   if (tab === "space") return <Space top={top} />;
   if (tab !== "reads" && tab !== "watches") return <Rankings top={top} of={top.writes} />;
+  if (!top.gateway) return <Rankings top={top} of={top[tab]} />;
   return (
     <>
-      <Rankings top={top} of={top.gateway?.[tab]} source=" at the gateway" />
+      <Rankings top={top} of={top.gateway[tab]} source=" at the gateway" />
       <Rankings top={top} of={top[tab]} source=" at the store" />
     </>
   );

@@ -1,6 +1,6 @@
 import { h } from "preact";
 import { json } from "../api/client";
-import { acceptAs, type Kind, type Metadata } from "../api/kinds";
+import { acceptAs, type Metadata } from "../api/kinds";
 import { hashOf, type Route } from "../model/route";
 import { focusGrid } from "./grid";
 import { useLoaded } from "./hooks";
@@ -27,34 +27,6 @@ export function Tabs(props: {
         </a>
       ))}
     </nav>
-  );
-}
-
-/** Without a `value`, all kinds are selected, which only `optional` offers. */
-export function KindSelect(props: { kinds: Kind[]; value: string; optional?: boolean }) {
-  const groups = [...new Set(props.kinds.map(({ group }) => group))];
-  return (
-    <label>
-      Kind
-      <select
-        value={props.value}
-        onChange={({ currentTarget: { value } }) =>
-          navigate({ kind: value, name: "", sort: "", open: "", tab: "" })
-        }
-      >
-        {props.optional && <option value="">All kinds</option>}
-        {groups.map((group) => (
-          <optgroup key={group} label={group || "core"}>
-            {props.kinds
-              .filter((kind) => kind.group === group)
-              .sort((a, b) => a.name.localeCompare(b.name))
-              .map(({ id, name }) => (
-                <option value={id}>{name}</option>
-              ))}
-          </optgroup>
-        ))}
-      </select>
-    </label>
   );
 }
 

@@ -1,11 +1,12 @@
 import { type ComponentChildren, h } from "preact";
+import { PAGES } from "../model/route";
 
 const KEYS = [
   ["/", "filter"],
   ["↑ ↓", "move"],
   ["Enter", "open"],
   ["Esc", "close"],
-  ["1 2 3", "pages"],
+  [PAGES.map((_, index) => index + 1).join(" "), "pages"],
 ];
 
 /** The line below a table: what it holds, and the keys that work in it. */

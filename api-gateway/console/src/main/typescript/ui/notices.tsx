@@ -42,3 +42,12 @@ export type Tone = "good" | "warn" | "bad" | "idle";
 export function Status({ tone, children }: { tone: Tone; children: ComponentChildren }) {
   return <span class={`status ${tone}`}>{children}</span>;
 }
+
+/** The tone of a cell in a table of objects, if it has one. */
+export function toneOf(column: string, text: string): Tone | undefined {
+  if (column === "Type") return text === "Warning" ? "warn" : undefined;
+  if (column !== "Status" || !text) return undefined;
+  if (/Err|Fail|BackOff|Invalid|NotReady|OOM|Evicted|Lost/.test(text)) return "bad";
+  if (/^(Running|Ready|Active|Bound|Available)$/.test(text)) return "good";
+  return /Pending|Creating|Init|Terminating|Unknown|Disabled/.test(text) ? "warn" : "idle";
+}

@@ -1,7 +1,11 @@
 // Generated from src/main/typescript by "npm run build". Do not edit.
 
 // src/main/typescript/main.tsx
-import { h as h22, render } from "preact";
+import { h as h27, render } from "preact";
+
+// src/main/typescript/model/backend.ts
+var BARE_STORE = typeof document !== "undefined" && document.body.dataset.backend === "store";
+var SERVER = BARE_STORE ? "The command leme console" : "The gateway";
 
 // src/main/typescript/model/observable.ts
 var Observable = class {
@@ -68,7 +72,7 @@ async function send(path, options2 = {}) {
     });
   } catch {
     if (!options2.signal?.aborted) connected.set(false);
-    throw new ApiError(0, "The gateway does not answer.");
+    throw new ApiError(0, `${SERVER} does not answer.`);
   }
   connected.set(true);
   if (response.ok) return response;
@@ -80,7 +84,7 @@ async function send(path, options2 = {}) {
 }
 async function messageOf(response) {
   const status = await response.json().catch(() => null);
-  return status?.message ?? `The gateway answered with status ${response.status}.`;
+  return status?.message ?? `${SERVER} answered with status ${response.status}.`;
 }
 async function json(path, options2 = {}) {
   return await (await send(path, options2)).json();
@@ -122,13 +126,36 @@ function backoffMillis(failures) {
 
 // src/main/typescript/api/session.ts
 var STORAGE_KEY = "leme.session";
+var BORROW_MILLIS = 250;
+var tabs = new BroadcastChannel(STORAGE_KEY);
+var tell = (message) => tabs.postMessage(message);
+var borrowing = new AbortController();
 function restoreSession() {
-  const stored = sessionStorage.getItem(STORAGE_KEY);
-  if (stored) session.set(JSON.parse(stored));
   session.subscribe(() => {
-    if (session.value) sessionStorage.setItem(STORAGE_KEY, JSON.stringify(session.value));
+    const { value } = session;
+    borrowing.abort();
+    if (value && (value.issued || !value.borrowed))
+      sessionStorage.setItem(STORAGE_KEY, JSON.stringify(value));
     else sessionStorage.removeItem(STORAGE_KEY);
   });
+  const stored = sessionStorage.getItem(STORAGE_KEY);
+  if (stored) session.set(JSON.parse(stored));
+  tabs.addEventListener("message", ({ data }) => {
+    if (data.wanted && session.value) tell({ offered: session.value });
+    if (data.ended && data.ended === session.value?.token) session.set(void 0);
+  });
+}
+async function borrowSession() {
+  const { signal } = borrowing;
+  if (signal.aborted) return;
+  const take = ({ data }) => {
+    if (!data.offered) return;
+    signInReason.set("");
+    session.set({ ...data.offered, borrowed: true });
+  };
+  tabs.addEventListener("message", take, { signal });
+  tell({ wanted: true });
+  await pause(BORROW_MILLIS, signal);
 }
 function signInWithLink(token) {
   return signIn(token, "This link has been used, or has expired.", async () => {
@@ -163,17 +190,18 @@ async function signOut() {
   const ended = session.value;
   signInReason.set("");
   session.set(void 0);
+  tell({ ended: ended?.token });
   if (!ended?.issued) return;
   try {
     await send("/console/sessions", { method: "DELETE", token: ended.token });
   } catch (thrown) {
     if (ApiError.of(thrown).status === 401) return;
-    signInReason.set("This tab has forgotten the session, but the gateway could not end it.");
+    signInReason.set("This tab has forgotten the session, but the server could not end it.");
   }
 }
 
 // src/main/typescript/app.tsx
-import { Fragment as Fragment13, h as h21 } from "preact";
+import { Fragment as Fragment17, h as h26 } from "preact";
 import { useEffect as useEffect4, useErrorBoundary } from "preact/hooks";
 
 // src/main/typescript/api/kinds.ts
@@ -188,12 +216,12 @@ async function discover(signal) {
   for (const { metadata, versions } of lists.flatMap((list) => list.items)) {
     const group = metadata.name ?? "";
     for (const { version, resources = [] } of versions) {
-      for (const { resource, responseKind, scope, verbs = [] } of resources) {
+      for (const { resource, responseKind, scope, verbs = [], shortNames = [] } of resources) {
         const id = kindId({ group, resource });
         if (kinds.has(id) || !verbs.includes("list")) continue;
         const name = responseKind?.kind ?? resource;
         const [namespaced, watchable] = [scope === "Namespaced", verbs.includes("watch")];
-        kinds.set(id, { id, group, version, resource, name, namespaced, watchable });
+        kinds.set(id, { id, group, version, resource, name, shortNames, namespaced, watchable });
       }
     }
   }
@@ -230,15 +258,23 @@ function pathOf(kind, { namespace, name, moment }) {
 function acceptAs(kind) {
   return `application/json;as=${kind};g=meta.k8s.io;v=v1`;
 }
+function selectorText({ matchLabels = {}, matchExpressions = [] }) {
+  const expressions = matchExpressions.map(({ key, operator, values = [] }) => {
+    if (operator === "Exists") return key;
+    return operator === "DoesNotExist" ? `!${key}` : `${key} ${operator.toLowerCase()} (${values.join()})`;
+  });
+  return [...Object.entries(matchLabels).map((label) => label.join("=")), ...expressions].join();
+}
 
 // src/main/typescript/cluster/cluster-page.tsx
-import { Fragment as Fragment6, h as h10 } from "preact";
+import { Fragment as Fragment7, h as h12 } from "preact";
 
 // src/main/typescript/ui/controls.tsx
 import { h as h2 } from "preact";
 
 // src/main/typescript/model/route.ts
-var PAGES = ["store", "cluster", "timeline"];
+var PAGES = BARE_STORE ? ["store", "keys"] : ["store", "cluster", "timeline"];
+var HOME = BARE_STORE ? "store" : "cluster";
 var EMPTY = {
   /** The `id` of a kind. */
   kind: "",
@@ -249,7 +285,7 @@ var EMPTY = {
   /** The name of a column; after a minus if the order is descending. */
   sort: "",
   wide: "",
-  /** The view of the history page. */
+  /** The view of the history page or the keys page. */
   view: "",
   /** The moment of the history page; empty for now. */
   at: "",
@@ -260,12 +296,14 @@ var EMPTY = {
   /** The key of the row whose panel is open. */
   open: "",
   tab: "",
-  store: ""
+  store: "",
+  /** Of the keys page, where `from` begins a page of rows, and `at` one of versions. */
+  prefix: ""
 };
 var FIELDS = Object.keys(EMPTY);
 function parseRoute(hash) {
   const [, path, search] = /^#\/([^?]*)(.*)$/.exec(hash) ?? [];
-  const route2 = { ...EMPTY, page: PAGES.find((page) => page === path) ?? "cluster" };
+  const route2 = { ...EMPTY, page: PAGES.find((page) => page === path) ?? HOME };
   const query = new URLSearchParams(search);
   for (const field of FIELDS) route2[field] = query.get(field) ?? "";
   return route2;
@@ -501,18 +539,6 @@ function Tabs(props) {
     name
   )));
 }
-function KindSelect(props) {
-  const groups = [...new Set(props.kinds.map(({ group }) => group))];
-  return /* @__PURE__ */ h2("label", null, "Kind", /* @__PURE__ */ h2(
-    "select",
-    {
-      value: props.value,
-      onChange: ({ currentTarget: { value } }) => navigate({ kind: value, name: "", sort: "", open: "", tab: "" })
-    },
-    props.optional && /* @__PURE__ */ h2("option", { value: "" }, "All kinds"),
-    groups.map((group) => /* @__PURE__ */ h2("optgroup", { key: group, label: group || "core" }, props.kinds.filter((kind) => kind.group === group).sort((a, b) => a.name.localeCompare(b.name)).map(({ id, name }) => /* @__PURE__ */ h2("option", { value: id }, name))))
-  ));
-}
 function NamespaceSelect({ value, disabled }) {
   const { value: list, error } = useLoaded(
     "namespaces",
@@ -575,8 +601,170 @@ function Toggle(props) {
   ), props.label);
 }
 
+// src/main/typescript/ui/kind-select.tsx
+import { h as h3 } from "preact";
+import { useLayoutEffect as useLayoutEffect3, useState as useState3 } from "preact/hooks";
+
+// src/main/typescript/model/time.ts
+var UNIT_SECONDS = { y: 365 * 86400, d: 86400, h: 3600, m: 60, s: 1 };
+function parseDuration(text) {
+  if (!/^(\d+[ydhms])+$/.test(text)) return void 0;
+  let seconds = 0;
+  for (const [, count, unit = ""] of text.matchAll(/(\d+)(.)/g)) {
+    seconds += Number(count) * (UNIT_SECONDS[unit] ?? 0);
+  }
+  return seconds;
+}
+function formatAge(millis) {
+  const seconds = Math.max(0, Math.floor(millis / 1e3));
+  const [unit, size] = Object.entries(UNIT_SECONDS).find(([, s]) => seconds >= 2 * s) ?? ["s", 1];
+  return `${Math.floor(seconds / size)}${unit}`;
+}
+function formatTime(time, now = /* @__PURE__ */ new Date()) {
+  const at = new Date(time);
+  const clock = [at.getHours(), at.getMinutes(), at.getSeconds()].map(twoDigits).join(":");
+  return dateOf(at) === dateOf(now) ? clock : `${dateOf(at)} ${clock}`;
+}
+function dateOf(time) {
+  return [time.getFullYear(), time.getMonth() + 1, time.getDate()].map(twoDigits).join("-");
+}
+function twoDigits(value) {
+  return String(value).padStart(2, "0");
+}
+function parseMoment(typed, now = /* @__PURE__ */ new Date()) {
+  const text = typed.trim();
+  if (/^(now|oldest|\d+)$/.test(text)) return text;
+  const ago = parseDuration(text.replace(/ ago$/, ""));
+  let time;
+  if (ago !== void 0) {
+    time = new Date(now.getTime() - ago * 1e3);
+  } else if (/^\d?\d:\d\d(:\d\d)?$/.test(text)) {
+    time = /* @__PURE__ */ new Date(`${dateOf(now)}T${text.replace(/^\d:/, "0$&")}`);
+    if (time > now) time.setDate(time.getDate() - 1);
+  } else if (/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d/.test(text)) {
+    time = new Date(text.replace(" ", "T"));
+  } else {
+    return void 0;
+  }
+  return Number.isNaN(time.getTime()) ? void 0 : time.toISOString();
+}
+
+// src/main/typescript/model/rows.ts
+function filtered(items, filter) {
+  const words = filter.toLowerCase().split(/\s+/);
+  const wanted = words.filter((word) => word && !word.startsWith("!"));
+  const unwanted = words.filter((word) => /^!./.test(word)).map((word) => word.slice(1));
+  if (wanted.length + unwanted.length === 0) return items;
+  return items.filter(
+    ({ text }) => wanted.every((word) => text.includes(word)) && !unwanted.some((word) => text.includes(word))
+  );
+}
+function sortKey(cell) {
+  const text = String(parseDuration(cell) ?? cell);
+  return text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(13, "0"));
+}
+var RowOrder = class {
+  constructor(keyOf, descending) {
+    this.keyOf = keyOf;
+    this.descending = descending;
+  }
+  keyOf;
+  descending;
+  entries = [];
+  newestSerial = -1;
+  sorted(rows) {
+    const known = this.newestSerial;
+    const entries = this.entries.filter(({ row }) => rows.get(row.key) === row);
+    for (const row of rows.values()) {
+      if (row.serial <= known) continue;
+      entries.push({ row, key: this.keyOf(row) });
+      this.newestSerial = Math.max(this.newestSerial, row.serial);
+    }
+    const sign = this.descending ? -1 : 1;
+    entries.sort((a, b) => sign * (compare(a.key, b.key) || compare(a.row.key, b.row.key)));
+    this.entries = entries;
+    return entries.map(({ row }) => row);
+  }
+};
+function compare(a, b) {
+  return a === b ? 0 : a < b ? -1 : 1;
+}
+
+// src/main/typescript/ui/kind-select.tsx
+var ALL = { id: "", name: "All kinds", group: "", resource: "", shortNames: [] };
+function KindSelect(props) {
+  const [typed, setTyped] = useState3();
+  const [cursor, setCursor] = useState3(0);
+  const all = props.optional ? [ALL, ...props.kinds] : props.kinds;
+  const chosen = all.find(({ id }) => id === props.value)?.name ?? props.value;
+  const open = typed !== void 0;
+  const matches = open ? matching(all, typed) : [];
+  useLayoutEffect3(() => {
+    document.getElementById(`kind-${cursor}`)?.scrollIntoView({ block: "nearest" });
+  }, [cursor, typed]);
+  function search(text) {
+    setTyped(text);
+    setCursor(0);
+  }
+  function choose({ id }) {
+    setTyped(void 0);
+    navigate({ kind: id, name: "", sort: "", open: "", tab: "" });
+  }
+  function onKeyDown(event) {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step && !open) search("");
+    else if (step) setCursor(Math.max(0, Math.min(matches.length - 1, cursor + step)));
+    else if (event.key === "Enter" && matches[cursor]) choose(matches[cursor]);
+    else if (event.key === "Escape") setTyped(void 0);
+    else return;
+    event.preventDefault();
+  }
+  return /* @__PURE__ */ h3("div", { class: "kinds" }, /* @__PURE__ */ h3("label", null, "Kind", /* @__PURE__ */ h3(
+    "input",
+    {
+      role: "combobox",
+      "aria-controls": "kinds",
+      "aria-expanded": open,
+      "aria-autocomplete": "list",
+      "aria-activedescendant": matches[cursor] && `kind-${cursor}`,
+      autocomplete: "off",
+      spellcheck: false,
+      placeholder: `Search ${props.kinds.length} kinds`,
+      value: typed ?? chosen,
+      onClick: () => search(typed ?? ""),
+      onBeforeInput: (event) => {
+        if (!open) event.currentTarget.select();
+      },
+      onInput: (event) => search(event.currentTarget.value),
+      onBlur: () => setTyped(void 0),
+      onKeyDown
+    }
+  )), open && // A click must leave the focus in the field, or the list would close before it.
+  /* @__PURE__ */ h3("ul", { id: "kinds", role: "listbox", tabIndex: -1, onMouseDown: (event) => event.preventDefault() }, matches.map((kind, index) => /* @__PURE__ */ h3(
+    "li",
+    {
+      id: `kind-${index}`,
+      role: "option",
+      "aria-selected": index === cursor,
+      onClick: () => choose(kind)
+    },
+    kind.name,
+    " ",
+    /* @__PURE__ */ h3("span", { class: "muted" }, kind.group)
+  )), matches.length === 0 && /* @__PURE__ */ h3("li", { class: "muted" }, "No kind matches")));
+}
+function matching(kinds, typed) {
+  const word = typed.trim().toLowerCase();
+  const ranked = kinds.map((kind) => {
+    const names = [kind.name.toLowerCase(), kind.resource, kind.id, ...kind.shortNames];
+    const rank = names.includes(word) ? 0 : names.some((name) => name.startsWith(word)) ? 1 : 2;
+    return { ...kind, rank, text: names.join(" ") };
+  });
+  return filtered(ranked, typed).sort((a, b) => a.rank - b.rank);
+}
+
 // src/main/typescript/cluster/object-table.tsx
-import { Fragment as Fragment5, h as h9 } from "preact";
+import { Fragment as Fragment6, h as h11 } from "preact";
 import { useMemo as useMemo2 } from "preact/hooks";
 
 // src/main/typescript/api/live-table.ts
@@ -705,91 +893,6 @@ function cellText(cell) {
   return typeof cell === "string" ? cell : JSON.stringify(cell);
 }
 
-// src/main/typescript/model/time.ts
-var UNIT_SECONDS = { y: 365 * 86400, d: 86400, h: 3600, m: 60, s: 1 };
-function parseDuration(text) {
-  if (!/^(\d+[ydhms])+$/.test(text)) return void 0;
-  let seconds = 0;
-  for (const [, count, unit = ""] of text.matchAll(/(\d+)(.)/g)) {
-    seconds += Number(count) * (UNIT_SECONDS[unit] ?? 0);
-  }
-  return seconds;
-}
-function formatAge(millis) {
-  const seconds = Math.max(0, Math.floor(millis / 1e3));
-  const [unit, size] = Object.entries(UNIT_SECONDS).find(([, s]) => seconds >= 2 * s) ?? ["s", 1];
-  return `${Math.floor(seconds / size)}${unit}`;
-}
-function formatTime(time, now = /* @__PURE__ */ new Date()) {
-  const at = new Date(time);
-  const clock = [at.getHours(), at.getMinutes(), at.getSeconds()].map(twoDigits).join(":");
-  return dateOf(at) === dateOf(now) ? clock : `${dateOf(at)} ${clock}`;
-}
-function dateOf(time) {
-  return [time.getFullYear(), time.getMonth() + 1, time.getDate()].map(twoDigits).join("-");
-}
-function twoDigits(value) {
-  return String(value).padStart(2, "0");
-}
-function parseMoment(typed, now = /* @__PURE__ */ new Date()) {
-  const text = typed.trim();
-  if (/^(now|oldest|\d+)$/.test(text)) return text;
-  const ago = parseDuration(text.replace(/ ago$/, ""));
-  let time;
-  if (ago !== void 0) {
-    time = new Date(now.getTime() - ago * 1e3);
-  } else if (/^\d?\d:\d\d(:\d\d)?$/.test(text)) {
-    time = /* @__PURE__ */ new Date(`${dateOf(now)}T${text.replace(/^\d:/, "0$&")}`);
-    if (time > now) time.setDate(time.getDate() - 1);
-  } else if (/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d/.test(text)) {
-    time = new Date(text.replace(" ", "T"));
-  } else {
-    return void 0;
-  }
-  return Number.isNaN(time.getTime()) ? void 0 : time.toISOString();
-}
-
-// src/main/typescript/model/rows.ts
-function filtered(items, filter) {
-  const words = filter.toLowerCase().split(/\s+/);
-  const wanted = words.filter((word) => word && !word.startsWith("!"));
-  const unwanted = words.filter((word) => /^!./.test(word)).map((word) => word.slice(1));
-  if (wanted.length + unwanted.length === 0) return items;
-  return items.filter(
-    ({ text }) => wanted.every((word) => text.includes(word)) && !unwanted.some((word) => text.includes(word))
-  );
-}
-function sortKey(cell) {
-  const text = String(parseDuration(cell) ?? cell);
-  return text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(13, "0"));
-}
-var RowOrder = class {
-  constructor(keyOf, descending) {
-    this.keyOf = keyOf;
-    this.descending = descending;
-  }
-  keyOf;
-  descending;
-  entries = [];
-  newestSerial = -1;
-  sorted(rows) {
-    const known = this.newestSerial;
-    const entries = this.entries.filter(({ row }) => rows.get(row.key) === row);
-    for (const row of rows.values()) {
-      if (row.serial <= known) continue;
-      entries.push({ row, key: this.keyOf(row) });
-      this.newestSerial = Math.max(this.newestSerial, row.serial);
-    }
-    const sign = this.descending ? -1 : 1;
-    entries.sort((a, b) => sign * (compare(a.key, b.key) || compare(a.row.key, b.row.key)));
-    this.entries = entries;
-    return entries.map(({ row }) => row);
-  }
-};
-function compare(a, b) {
-  return a === b ? 0 : a < b ? -1 : 1;
-}
-
 // src/main/typescript/model/units.ts
 function formatCount(count) {
   return count.toLocaleString("en-US");
@@ -814,22 +917,22 @@ function formatSeconds(seconds) {
 }
 
 // src/main/typescript/ui/footer.tsx
-import { h as h3 } from "preact";
+import { h as h4 } from "preact";
 var KEYS = [
   ["/", "filter"],
   ["\u2191 \u2193", "move"],
   ["Enter", "open"],
   ["Esc", "close"],
-  ["1 2 3", "pages"]
+  [PAGES.map((_, index) => index + 1).join(" "), "pages"]
 ];
 function Footer({ children }) {
-  return /* @__PURE__ */ h3("footer", null, children, /* @__PURE__ */ h3("span", { class: "keys" }, KEYS.map(([key, action]) => /* @__PURE__ */ h3("span", null, /* @__PURE__ */ h3("kbd", null, key), " ", action))));
+  return /* @__PURE__ */ h4("footer", null, children, /* @__PURE__ */ h4("span", { class: "keys" }, KEYS.map(([key, action]) => /* @__PURE__ */ h4("span", null, /* @__PURE__ */ h4("kbd", null, key), " ", action))));
 }
 
 // src/main/typescript/ui/notices.tsx
-import { h as h4 } from "preact";
+import { h as h5 } from "preact";
 function Notice({ title, children }) {
-  return /* @__PURE__ */ h4("div", { class: "notice", role: "status" }, /* @__PURE__ */ h4("strong", null, title), children && /* @__PURE__ */ h4("p", null, children));
+  return /* @__PURE__ */ h5("div", { class: "notice", role: "status" }, /* @__PURE__ */ h5("strong", null, title), children && /* @__PURE__ */ h5("p", null, children));
 }
 var TITLES = {
   0: "No connection",
@@ -840,17 +943,24 @@ var TITLES = {
 };
 function Pending({ error }) {
   if (!error) {
-    return /* @__PURE__ */ h4("div", { class: "notice loading", role: "status" }, "Loading\u2026");
+    return /* @__PURE__ */ h5("div", { class: "notice loading", role: "status" }, "Loading\u2026");
   }
-  return /* @__PURE__ */ h4(Notice, { title: TITLES[error.status] ?? "The request failed" }, error.message, error.transient && " Trying again\u2026");
+  return /* @__PURE__ */ h5(Notice, { title: TITLES[error.status] ?? "The request failed" }, error.message, error.transient && " Trying again\u2026");
 }
 function Status({ tone, children }) {
-  return /* @__PURE__ */ h4("span", { class: `status ${tone}` }, children);
+  return /* @__PURE__ */ h5("span", { class: `status ${tone}` }, children);
+}
+function toneOf(column, text) {
+  if (column === "Type") return text === "Warning" ? "warn" : void 0;
+  if (column !== "Status" || !text) return void 0;
+  if (/Err|Fail|BackOff|Invalid|NotReady|OOM|Evicted|Lost/.test(text)) return "bad";
+  if (/^(Running|Ready|Active|Bound|Available)$/.test(text)) return "good";
+  return /Pending|Creating|Init|Terminating|Unknown|Disabled/.test(text) ? "warn" : "idle";
 }
 
 // src/main/typescript/cluster/object-panel.tsx
-import { Fragment as Fragment4, h as h8 } from "preact";
-import { useState as useState3 } from "preact/hooks";
+import { Fragment as Fragment5, h as h10 } from "preact";
+import { useState as useState4 } from "preact/hooks";
 
 // src/main/typescript/api/history.ts
 function getMoment(name, signal) {
@@ -898,7 +1008,7 @@ function withoutManagedFields(yaml) {
 }
 
 // src/main/typescript/history/change-parts.tsx
-import { Fragment, h as h5 } from "preact";
+import { Fragment, h as h6 } from "preact";
 
 // src/main/typescript/model/changes.ts
 function userOf({ author }) {
@@ -957,74 +1067,98 @@ function shortUser(user) {
 
 // src/main/typescript/history/change-parts.tsx
 function ChangeTime({ change: { time, revision } }) {
-  if (!time) return /* @__PURE__ */ h5("span", null, "revision ", revision);
-  return /* @__PURE__ */ h5("time", { dateTime: time, title: time }, formatTime(time));
+  if (!time) return /* @__PURE__ */ h6("span", null, "revision ", revision);
+  return /* @__PURE__ */ h6("time", { dateTime: time, title: time }, formatTime(time));
 }
 function ChangeType({ type }) {
-  return /* @__PURE__ */ h5("span", { class: `badge ${type.toLowerCase()}` }, type);
+  return /* @__PURE__ */ h6("span", { class: `badge ${type.toLowerCase()}` }, type);
 }
 function Author({ change }) {
   const user = userOf(change);
-  return /* @__PURE__ */ h5("span", { class: user.startsWith("system:") ? "muted" : "name", title: user }, shortUser(user));
+  return /* @__PURE__ */ h6("span", { class: user.startsWith("system:") ? "muted" : "name", title: user }, shortUser(user));
 }
 function ObjectName({ object: { kind, namespace, name } }) {
-  return /* @__PURE__ */ h5(Fragment, null, /* @__PURE__ */ h5("span", { class: "muted" }, kind), " ", namespace && `${namespace}/`, /* @__PURE__ */ h5("span", { class: "name" }, name));
+  return /* @__PURE__ */ h6(Fragment, null, /* @__PURE__ */ h6("span", { class: "muted" }, kind), " ", namespace && `${namespace}/`, /* @__PURE__ */ h6("span", { class: "name" }, name));
 }
 function kickerOf({ kind, namespace }) {
   return namespace ? `${kind} in ${namespace}` : kind;
 }
 function Differences(props) {
-  return /* @__PURE__ */ h5(Fragment, null, props.unreadable && /* @__PURE__ */ h5("p", { class: "callout warn" }, props.unreadable), /* @__PURE__ */ h5("ul", { class: "differences" }, props.differences?.map(({ path, before, after }) => /* @__PURE__ */ h5("li", null, /* @__PURE__ */ h5("code", null, path), before !== void 0 && /* @__PURE__ */ h5("del", null, valueText(before)), after !== void 0 && /* @__PURE__ */ h5("ins", null, valueText(after))))), props.omitted ? /* @__PURE__ */ h5("p", { class: "muted" }, countOf(props.omitted, "more difference")) : null);
+  return /* @__PURE__ */ h6(Fragment, null, props.unreadable && /* @__PURE__ */ h6("p", { class: "callout warn" }, props.unreadable), /* @__PURE__ */ h6("ul", { class: "differences" }, props.differences?.map(({ path, before, after }) => /* @__PURE__ */ h6("li", null, /* @__PURE__ */ h6("code", null, path), before !== void 0 && /* @__PURE__ */ h6("del", null, valueText(before)), after !== void 0 && /* @__PURE__ */ h6("ins", null, valueText(after))))), props.omitted ? /* @__PURE__ */ h6("p", { class: "muted" }, countOf(props.omitted, "more difference")) : null);
 }
 
 // src/main/typescript/ui/panel.tsx
-import { Fragment as Fragment2, h as h6 } from "preact";
-import { useLayoutEffect as useLayoutEffect3, useRef as useRef3 } from "preact/hooks";
+import { Fragment as Fragment2, h as h7 } from "preact";
+import { useLayoutEffect as useLayoutEffect4, useRef as useRef3 } from "preact/hooks";
 function closePanel() {
   navigate({ open: "", tab: "" });
   focusGrid();
 }
 function Panel(props) {
   const panel = useRef3(null);
-  useLayoutEffect3(() => {
+  useLayoutEffect4(() => {
     if (!(document.activeElement instanceof HTMLInputElement)) panel.current?.focus();
   }, []);
-  return /* @__PURE__ */ h6("aside", { class: "panel", "aria-labelledby": "panel-title", tabIndex: -1, ref: panel }, /* @__PURE__ */ h6("header", null, /* @__PURE__ */ h6("div", null, /* @__PURE__ */ h6("p", { class: "muted" }, props.kicker), /* @__PURE__ */ h6("h2", { id: "panel-title" }, props.title)), /* @__PURE__ */ h6("button", { class: "quiet", "aria-label": "Close", title: "Close (Esc)", onClick: closePanel }, "\u2715")), props.children);
+  return /* @__PURE__ */ h7("aside", { class: "panel", "aria-labelledby": "panel-title", tabIndex: -1, ref: panel }, /* @__PURE__ */ h7("header", null, /* @__PURE__ */ h7("div", null, /* @__PURE__ */ h7("p", { class: "muted" }, props.kicker), /* @__PURE__ */ h7("h2", { id: "panel-title" }, props.title)), /* @__PURE__ */ h7("button", { class: "quiet", "aria-label": "Close", title: "Close (Esc)", onClick: closePanel }, "\u2715")), props.children);
 }
 function Facts({ facts }) {
-  return /* @__PURE__ */ h6("dl", { class: "facts" }, facts.filter(([, value]) => value).map(([name, value]) => /* @__PURE__ */ h6(Fragment2, { key: name }, /* @__PURE__ */ h6("dt", null, name), /* @__PURE__ */ h6("dd", null, value))));
+  return /* @__PURE__ */ h7("dl", { class: "facts" }, facts.filter(([, value]) => value).map(([name, value]) => /* @__PURE__ */ h7(Fragment2, { key: name }, /* @__PURE__ */ h7("dt", null, name), /* @__PURE__ */ h7("dd", null, value))));
 }
 
 // src/main/typescript/cluster/overview.tsx
-import { Fragment as Fragment3, h as h7 } from "preact";
+import { Fragment as Fragment4, h as h9 } from "preact";
+
+// src/main/typescript/cluster/selected-pods.tsx
+import { Fragment as Fragment3, h as h8 } from "preact";
+var MAX_PODS = 50;
+var PODS = { group: "", version: "v1", resource: "pods", namespaced: true };
+function SelectedPods(props) {
+  const query = { labelSelector: selectorText(props.selector), limit: String(MAX_PODS) };
+  const path = withQuery(pathOf(PODS, props), query);
+  const { value, error } = useLoaded(
+    path,
+    (signal) => json(path, { accept: acceptAs("Table"), signal }),
+    { everyMillis: props.moment ? void 0 : 2e3 }
+  );
+  const columns = value?.columnDefinitions?.map(({ name }) => name) ?? [];
+  const more = value?.metadata.continue;
+  return /* @__PURE__ */ h8(Fragment3, null, /* @__PURE__ */ h8("h3", null, "Pods"), /* @__PURE__ */ h8("ul", { class: "pods", "aria-label": "Pods" }, value?.rows?.map(({ cells, object: { metadata } }) => {
+    const cell = (name) => String(cells[columns.indexOf(name)]);
+    const open = objectKey(metadata);
+    return /* @__PURE__ */ h8("li", { key: open }, /* @__PURE__ */ h8("a", { href: hashOf({ ...props.route, kind: "pods", open, filter: "", sort: "" }) }, metadata.name), /* @__PURE__ */ h8(Status, { tone: toneOf("Status", cell("Status")) ?? "idle" }, cell("Status")), /* @__PURE__ */ h8("span", { class: "muted" }, cell("Ready")));
+  })), more && /* @__PURE__ */ h8("p", { class: "muted" }, "There may be more."), !more && !value?.rows?.length && /* @__PURE__ */ h8("p", { class: "muted" }, value ? "None." : error?.message ?? "Loading\u2026"));
+}
+
+// src/main/typescript/cluster/overview.tsx
 var MAX_OWNER_DEPTH = 5;
 var MAX_EVENTS = 200;
 var EVENTS = { group: "", version: "v1", resource: "events", namespaced: true };
 function Overview(props) {
-  const { metadata, status } = props.object;
+  const { metadata, spec, status } = props.object;
+  const selector = ["apps", "batch"].includes(props.kind.group) && spec?.selector;
   const { creationTimestamp: created, deletionTimestamp: deleted } = metadata;
   const masked = props.kind.id === "secrets";
-  return /* @__PURE__ */ h7(Fragment3, null, /* @__PURE__ */ h7(
+  return /* @__PURE__ */ h9(Fragment4, null, /* @__PURE__ */ h9(
     Facts,
     {
       facts: [
         ["Created", created && formatTime(created)],
         ["Deletion", deleted && formatTime(deleted)],
-        ["Owners", metadata.ownerReferences && /* @__PURE__ */ h7(Owners, { ...props })],
-        ["Labels", metadata.labels && /* @__PURE__ */ h7(Labels, { labels: metadata.labels })]
+        ["Owners", metadata.ownerReferences && /* @__PURE__ */ h9(Owners, { ...props })],
+        ["Labels", metadata.labels && /* @__PURE__ */ h9(Labels, { labels: metadata.labels })]
       ]
     }
-  ), /* @__PURE__ */ h7("h3", null, "Events"), /* @__PURE__ */ h7(Events, { ...props }), Array.isArray(status?.conditions) && /* @__PURE__ */ h7(Conditions, { conditions: status.conditions }), metadata.annotations && /* @__PURE__ */ h7("h3", null, "Annotations"), /* @__PURE__ */ h7("ul", { class: "entries" }, Object.entries(metadata.annotations ?? {}).map(([name, value]) => /* @__PURE__ */ h7("li", { key: name }, /* @__PURE__ */ h7("span", { class: "muted" }, name), /* @__PURE__ */ h7("code", null, masked ? "(hidden)" : value)))));
+  ), selector && /* @__PURE__ */ h9(SelectedPods, { ...props, selector, namespace: metadata.namespace }), /* @__PURE__ */ h9("h3", null, "Events"), /* @__PURE__ */ h9(Events, { ...props }), Array.isArray(status?.conditions) && /* @__PURE__ */ h9(Conditions, { conditions: status.conditions }), metadata.annotations && /* @__PURE__ */ h9("h3", null, "Annotations"), /* @__PURE__ */ h9("ul", { class: "entries" }, Object.entries(metadata.annotations ?? {}).map(([name, value]) => /* @__PURE__ */ h9("li", { key: name }, /* @__PURE__ */ h9("span", { class: "muted" }, name), /* @__PURE__ */ h9("code", null, masked ? "(hidden)" : value)))));
 }
 function Labels({ labels }) {
-  return /* @__PURE__ */ h7("span", { class: "chips" }, Object.entries(labels).map((label) => /* @__PURE__ */ h7("code", null, label.join("="))));
+  return /* @__PURE__ */ h9("span", { class: "chips" }, Object.entries(labels).map((label) => /* @__PURE__ */ h9("code", null, label.join("="))));
 }
 function Conditions({ conditions }) {
   const text = (condition, field) => {
     const value = condition?.[field];
     return typeof value === "string" ? value : "";
   };
-  return /* @__PURE__ */ h7(Fragment3, null, /* @__PURE__ */ h7("h3", null, "Conditions"), /* @__PURE__ */ h7("ul", { class: "entries" }, conditions.map((condition) => /* @__PURE__ */ h7("li", null, /* @__PURE__ */ h7("span", null, /* @__PURE__ */ h7("span", { class: "name" }, text(condition, "type")), " ", text(condition, "status")), /* @__PURE__ */ h7("span", { class: "muted" }, text(condition, "message") || text(condition, "reason"))))));
+  return /* @__PURE__ */ h9(Fragment4, null, /* @__PURE__ */ h9("h3", null, "Conditions"), /* @__PURE__ */ h9("ul", { class: "entries" }, conditions.map((condition) => /* @__PURE__ */ h9("li", null, /* @__PURE__ */ h9("span", null, /* @__PURE__ */ h9("span", { class: "name" }, text(condition, "type")), " ", text(condition, "status")), /* @__PURE__ */ h9("span", { class: "muted" }, text(condition, "message") || text(condition, "reason"))))));
 }
 function Owners({ object: { metadata }, discovery: { kinds }, route: route2, moment }) {
   const own = metadata.ownerReferences ?? [];
@@ -1032,12 +1166,12 @@ function Owners({ object: { metadata }, discovery: { kinds }, route: route2, mom
     JSON.stringify([own, moment]),
     (signal) => ownersOf(metadata, kinds, moment, signal)
   );
-  return /* @__PURE__ */ h7("ul", { class: "plain" }, owners.map((owner) => {
+  return /* @__PURE__ */ h9("ul", { class: "plain" }, owners.map((owner) => {
     const kind = kindOfOwner(kinds, owner);
     const namespace = kind?.namespaced ? metadata.namespace : "";
     const open = objectKey({ namespace, name: owner.name });
     const href = kind && hashOf({ ...route2, kind: kind.id, open, filter: "", sort: "" });
-    return /* @__PURE__ */ h7("li", null, /* @__PURE__ */ h7("span", { class: "muted" }, owner.kind), " ", /* @__PURE__ */ h7("a", { href }, owner.name));
+    return /* @__PURE__ */ h9("li", null, /* @__PURE__ */ h9("span", { class: "muted" }, owner.kind), " ", /* @__PURE__ */ h9("a", { href }, owner.name));
   }));
 }
 async function ownersOf(object, kinds, moment, signal) {
@@ -1065,11 +1199,11 @@ function Events({ object: { metadata }, kind, moment, version }) {
     { version, everyMillis: moment ? void 0 : 5e3 }
   );
   if (!value?.items.length) {
-    return /* @__PURE__ */ h7("p", { class: "muted" }, value ? "None." : error?.message ?? "Loading\u2026");
+    return /* @__PURE__ */ h9("p", { class: "muted" }, value ? "None." : error?.message ?? "Loading\u2026");
   }
   const timeOf = (event) => Date.parse(event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp ?? "");
   const newestFirst = value.items.toReversed().sort((a, b) => timeOf(b) - timeOf(a));
-  return /* @__PURE__ */ h7("ul", { class: "entries" }, newestFirst.map((event) => /* @__PURE__ */ h7("li", { key: event.metadata.name }, /* @__PURE__ */ h7("span", null, /* @__PURE__ */ h7(Status, { tone: event.type === "Warning" ? "warn" : "idle" }, event.reason), " ", /* @__PURE__ */ h7("span", { class: "muted" }, formatTime(timeOf(event)), (event.count ?? 1) > 1 && `, ${event.count ?? 1} times`)), /* @__PURE__ */ h7("span", null, event.message))));
+  return /* @__PURE__ */ h9("ul", { class: "entries" }, newestFirst.map((event) => /* @__PURE__ */ h9("li", { key: event.metadata.name }, /* @__PURE__ */ h9("span", null, /* @__PURE__ */ h9(Status, { tone: event.type === "Warning" ? "warn" : "idle" }, event.reason), " ", /* @__PURE__ */ h9("span", { class: "muted" }, formatTime(timeOf(event)), (event.count ?? 1) > 1 && `, ${event.count ?? 1} times`)), /* @__PURE__ */ h9("span", null, event.message))));
 }
 
 // src/main/typescript/cluster/object-panel.tsx
@@ -1077,9 +1211,9 @@ var RECENT_CHANGES = 20;
 function ObjectPanel(props) {
   const { route: route2, kind, discovery } = props;
   const { namespace, name } = parseObjectKey(route2.open);
-  const tabs = ["Overview", "YAML", ...discovery.hasHistory ? ["Changes"] : []];
+  const tabs2 = ["Overview", "YAML", ...discovery.hasHistory ? ["Changes"] : []];
   const Tab = route2.tab === "yaml" ? Yaml : route2.tab === "changes" ? RecentChanges : Summary;
-  return /* @__PURE__ */ h8(Panel, { kicker: namespace ? `${kind.name} in ${namespace}` : kind.name, title: name }, /* @__PURE__ */ h8(Tabs, { label: "Details", route: route2, field: "tab", names: tabs }), /* @__PURE__ */ h8("div", { class: "panel-body" }, /* @__PURE__ */ h8(Tab, { ...props })));
+  return /* @__PURE__ */ h10(Panel, { kicker: namespace ? `${kind.name} in ${namespace}` : kind.name, title: name }, /* @__PURE__ */ h10(Tabs, { label: "Details", route: route2, field: "tab", names: tabs2 }), /* @__PURE__ */ h10("div", { class: "panel-body" }, /* @__PURE__ */ h10(Tab, { ...props })));
 }
 function objectPath({ kind, route: route2, moment }) {
   return pathOf(kind, { ...parseObjectKey(route2.open), moment });
@@ -1090,12 +1224,12 @@ function Summary(props) {
   const { value, error } = useLoaded(path, (signal) => json(path, { accept: accept2, signal }), {
     version: props.version
   });
-  return value ? /* @__PURE__ */ h8(Overview, { ...props, object: value }) : /* @__PURE__ */ h8(Pending, { error });
+  return value ? /* @__PURE__ */ h10(Overview, { ...props, object: value }) : /* @__PURE__ */ h10(Pending, { error });
 }
 function Yaml(props) {
-  const [revealed, setRevealed] = useState3(props.kind.id !== "secrets");
-  if (revealed) return /* @__PURE__ */ h8(YamlText, { ...props });
-  return /* @__PURE__ */ h8(Notice, { title: "The values of this Secret are hidden" }, /* @__PURE__ */ h8("button", { onClick: () => setRevealed(true) }, "Show values"));
+  const [revealed, setRevealed] = useState4(props.kind.id !== "secrets");
+  if (revealed) return /* @__PURE__ */ h10(YamlText, { ...props });
+  return /* @__PURE__ */ h10(Notice, { title: "The values of this Secret are hidden" }, /* @__PURE__ */ h10("button", { onClick: () => setRevealed(true) }, "Show values"));
 }
 function YamlText(props) {
   const path = objectPath(props);
@@ -1104,8 +1238,8 @@ function YamlText(props) {
     async (signal) => (await send(path, { accept: "application/yaml", signal })).text(),
     { version: props.version }
   );
-  if (value === void 0) return /* @__PURE__ */ h8(Pending, { error });
-  return /* @__PURE__ */ h8("pre", { class: "yaml" }, withoutManagedFields(value));
+  if (value === void 0) return /* @__PURE__ */ h10(Pending, { error });
+  return /* @__PURE__ */ h10("pre", { class: "yaml" }, withoutManagedFields(value));
 }
 function RecentChanges({ route: route2, kind, moment, version }) {
   const object = parseObjectKey(route2.open);
@@ -1118,17 +1252,17 @@ function RecentChanges({ route: route2, kind, moment, version }) {
     (signal) => listChanges(terms, RECENT_CHANGES, "", signal),
     { version }
   );
-  if (!value) return /* @__PURE__ */ h8(Pending, { error });
+  if (!value) return /* @__PURE__ */ h10(Pending, { error });
   const scope = { page: "timeline", kind: kind.id, ...object, at: moment };
-  return /* @__PURE__ */ h8(Fragment4, null, /* @__PURE__ */ h8("p", null, /* @__PURE__ */ h8("a", { href: hashOf(scope) }, "All changes in the history")), !value.items?.length && /* @__PURE__ */ h8("p", { class: "muted" }, "No recent changes."), value.items?.map((change) => /* @__PURE__ */ h8("section", { key: change.metadata.name }, /* @__PURE__ */ h8("h3", { class: "change-heading" }, /* @__PURE__ */ h8("a", { href: hashOf({ ...scope, open: change.metadata.name }) }, /* @__PURE__ */ h8(ChangeTime, { change })), /* @__PURE__ */ h8(ChangeType, { type: change.type }), /* @__PURE__ */ h8(Author, { change })), /* @__PURE__ */ h8(Differences, { ...change }))));
+  return /* @__PURE__ */ h10(Fragment5, null, /* @__PURE__ */ h10("p", null, /* @__PURE__ */ h10("a", { href: hashOf(scope) }, "All changes in the history")), !value.items?.length && /* @__PURE__ */ h10("p", { class: "muted" }, "No recent changes."), value.items?.map((change) => /* @__PURE__ */ h10("section", { key: change.metadata.name }, /* @__PURE__ */ h10("h3", { class: "change-heading" }, /* @__PURE__ */ h10("a", { href: hashOf({ ...scope, open: change.metadata.name }) }, /* @__PURE__ */ h10(ChangeTime, { change })), /* @__PURE__ */ h10(ChangeType, { type: change.type }), /* @__PURE__ */ h10(Author, { change })), /* @__PURE__ */ h10(Differences, { ...change }))));
 }
 
 // src/main/typescript/cluster/object-table.tsx
 var MAX_COLUMN_CHARACTERS = 56;
 function ObjectTable(props) {
   const kind = props.discovery.kinds.find(({ id }) => id === props.id);
-  if (!kind) return /* @__PURE__ */ h9(Notice, { title: "Unknown kind" }, "The gateway does not serve ", props.id, ".");
-  return /* @__PURE__ */ h9(KindTable, { ...props, kind });
+  if (!kind) return /* @__PURE__ */ h11(Notice, { title: "Unknown kind" }, "The gateway does not serve ", props.id, ".");
+  return /* @__PURE__ */ h11(KindTable, { ...props, kind });
 }
 function KindTable({ route: route2, discovery, moment, kind }) {
   const path = pathOf(kind, { namespace: route2.namespace, moment });
@@ -1142,7 +1276,7 @@ function KindTable({ route: route2, discovery, moment, kind }) {
     return hidden ? [] : [gridColumn(column, index, route2.sort, moment ? void 0 : now)];
   });
   const complete = state.phase === "live" || state.phase === "fixed";
-  return /* @__PURE__ */ h9(Fragment5, null, /* @__PURE__ */ h9("div", { class: "split" }, /* @__PURE__ */ h9(
+  return /* @__PURE__ */ h11(Fragment6, null, /* @__PURE__ */ h11("div", { class: "split" }, /* @__PURE__ */ h11(
     Grid,
     {
       label: kind.resource,
@@ -1152,8 +1286,8 @@ function KindTable({ route: route2, discovery, moment, kind }) {
       onOpen: ({ key }) => navigate({ open: key }),
       query: [kind.id, route2.namespace, route2.filter, route2.sort].join(" ")
     },
-    !complete ? /* @__PURE__ */ h9(Pending, { error: state.error }) : state.rows.size > 0 ? /* @__PURE__ */ h9(Notice, { title: "Nothing matches the filter" }) : /* @__PURE__ */ h9(Notice, { title: `No ${kind.resource}` }, kind.namespaced && route2.namespace && `in the namespace ${route2.namespace}`)
-  ), route2.open && /* @__PURE__ */ h9(
+    !complete ? /* @__PURE__ */ h11(Pending, { error: state.error }) : state.rows.size > 0 ? /* @__PURE__ */ h11(Notice, { title: "Nothing matches the filter" }) : /* @__PURE__ */ h11(Notice, { title: `No ${kind.resource}` }, kind.namespaced && route2.namespace && `in the namespace ${route2.namespace}`)
+  ), route2.open && /* @__PURE__ */ h11(
     ObjectPanel,
     {
       key: `${kind.id} ${route2.open}`,
@@ -1163,15 +1297,15 @@ function KindTable({ route: route2, discovery, moment, kind }) {
       moment,
       version: state.rows.get(route2.open)?.resourceVersion
     }
-  )), /* @__PURE__ */ h9(Footer, null, /* @__PURE__ */ h9("span", { role: "status" }, /* @__PURE__ */ h9(TablePhase, { state, moment })), /* @__PURE__ */ h9("span", { id: "count" }, rows.length < state.rows.size && `${formatCount(rows.length)} of `, countOf(state.rows.size, "object"))));
+  )), /* @__PURE__ */ h11(Footer, null, /* @__PURE__ */ h11("span", { role: "status" }, /* @__PURE__ */ h11(TablePhase, { state, moment })), /* @__PURE__ */ h11("span", { id: "count" }, rows.length < state.rows.size && `${formatCount(rows.length)} of `, countOf(state.rows.size, "object"))));
 }
 function useRows(table, state, { sort, filter }) {
   const name = sort.replace(/^-/, "");
   const index = state.columns.findIndex((column) => column.name === name);
   const order = useMemo2(() => {
     const byAge = name === "Age";
-    const textOf = (row) => byAge ? String(row.createdMillis) : row.cells[index] ?? row.key;
-    return new RowOrder((row) => sortKey(textOf(row)), sort.startsWith("-") !== byAge);
+    const textOf2 = (row) => byAge ? String(row.createdMillis) : row.cells[index] ?? row.key;
+    return new RowOrder((row) => sortKey(textOf2(row)), sort.startsWith("-") !== byAge);
   }, [table, sort, index]);
   const sorted = useMemo2(() => order.sorted(state.rows), [order, state]);
   return useMemo2(() => filtered(sorted, filter), [sorted, filter]);
@@ -1189,53 +1323,311 @@ function gridColumn(column, index, sort, now) {
       const text = cells[index] ?? "";
       if (name === "Age" && now && createdMillis) return formatAge(now - createdMillis);
       const tone = toneOf(name, text);
-      if (tone) return /* @__PURE__ */ h9(Status, { tone }, text);
+      if (tone) return /* @__PURE__ */ h11(Status, { tone }, text);
       const style = name === "Name" ? "name" : index === 0 || text === "<none>" ? "muted" : "";
-      return /* @__PURE__ */ h9("span", { class: style, title: text.length >= characters ? text : void 0 }, text);
+      return /* @__PURE__ */ h11("span", { class: style, title: text.length >= characters ? text : void 0 }, text);
     }
   };
-}
-function toneOf(column, text) {
-  if (column === "Type") return text === "Warning" ? "warn" : void 0;
-  if (column !== "Status" || !text) return void 0;
-  if (/Err|Fail|BackOff|Invalid|NotReady|OOM|Evicted|Lost/.test(text)) return "bad";
-  if (/^(Running|Ready|Active|Bound|Available)$/.test(text)) return "good";
-  return /Pending|Creating|Init|Terminating|Unknown|Disabled/.test(text) ? "warn" : "idle";
 }
 function TablePhase({ state, moment }) {
   switch (state.phase) {
     case "loading":
-      return /* @__PURE__ */ h9(Status, { tone: "idle" }, "Loading");
+      return /* @__PURE__ */ h11(Status, { tone: "idle" }, "Loading");
     case "live":
-      return /* @__PURE__ */ h9(Status, { tone: "good" }, "Live");
+      return /* @__PURE__ */ h11(Status, { tone: "good" }, "Live");
     case "reconnecting":
-      return /* @__PURE__ */ h9(Status, { tone: "warn" }, "Reconnecting");
+      return /* @__PURE__ */ h11(Status, { tone: "warn" }, "Reconnecting");
     case "failed":
-      return /* @__PURE__ */ h9(Status, { tone: "bad" }, "Not loaded");
+      return /* @__PURE__ */ h11(Status, { tone: "bad" }, "Not loaded");
     case "fixed":
-      if (moment) return /* @__PURE__ */ h9(Status, { tone: "warn" }, "In the past");
-      return /* @__PURE__ */ h9(Status, { tone: "idle" }, "Not live", state.error && ": you may not watch these");
+      if (moment) return /* @__PURE__ */ h11(Status, { tone: "warn" }, "In the past");
+      return /* @__PURE__ */ h11(Status, { tone: "idle" }, "Not live", state.error && ": you may not watch these");
   }
 }
 
 // src/main/typescript/cluster/cluster-page.tsx
 var DEFAULT_KIND = "pods";
 function ClusterPage({ route: route2, discovery }) {
-  return /* @__PURE__ */ h10(Fragment6, null, /* @__PURE__ */ h10(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h10(ObjectTable, { route: route2, discovery, id: route2.kind || DEFAULT_KIND, moment: "" }));
+  return /* @__PURE__ */ h12(Fragment7, null, /* @__PURE__ */ h12(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h12(ObjectTable, { route: route2, discovery, id: route2.kind || DEFAULT_KIND, moment: "" }));
 }
 function ObjectToolbar({ route: route2, discovery }) {
   const id = route2.kind || DEFAULT_KIND;
   const kind = discovery.kinds.find((each) => each.id === id);
-  return /* @__PURE__ */ h10("div", { class: "toolbar" }, /* @__PURE__ */ h10(KindSelect, { kinds: discovery.kinds, value: id }), /* @__PURE__ */ h10(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), /* @__PURE__ */ h10(FilterInput, { value: route2.filter, example: "app=web !running" }), /* @__PURE__ */ h10(Toggle, { label: "All columns", route: route2, field: "wide" }));
+  return /* @__PURE__ */ h12("div", { class: "toolbar" }, /* @__PURE__ */ h12(KindSelect, { kinds: discovery.kinds, value: id }), /* @__PURE__ */ h12(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), /* @__PURE__ */ h12(FilterInput, { value: route2.filter, example: "app=web !running" }), /* @__PURE__ */ h12(Toggle, { label: "All columns", route: route2, field: "wide" }));
+}
+
+// src/main/typescript/keys/keys-page.tsx
+import { Fragment as Fragment9, h as h14 } from "preact";
+
+// src/main/typescript/api/keys.ts
+function storeRequest(name, query) {
+  const path = withQuery(`/store/${name}`, query);
+  return [path, (signal) => json(path, { signal })];
+}
+
+// src/main/typescript/keys/key-panel.tsx
+import { Fragment as Fragment8, h as h13 } from "preact";
+import { useMemo as useMemo3 } from "preact/hooks";
+
+// src/main/typescript/model/values.ts
+var CONTEXT_LINES = 2;
+var MAX_PAIRS = 1e6;
+var MAX_INDENT = 20;
+function isCut({ base64, size }) {
+  return atob(base64).length < size;
+}
+function displayed(value) {
+  const text = textOf(value);
+  if (text !== void 0) return indented(text);
+  const rows = atob(value.base64).match(/.{1,8}/gs) ?? [];
+  return rows.map((row, index) => {
+    const offset = (index * 8).toString(16).padStart(4, "0");
+    const bytes = Array.from(row, hex).join(" ");
+    return `${offset}  ${bytes.padEnd(23)}  ${row.replace(/[^ -~]/g, ".")}`;
+  }).join("\n");
+}
+function textOf(value) {
+  const bytes = Uint8Array.from(atob(value.base64), (byte) => byte.charCodeAt(0));
+  try {
+    const text = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(bytes, {
+      stream: isCut(value)
+    });
+    return /(?![\t\r\n])\p{Cc}/u.test(text) ? void 0 : text;
+  } catch {
+    return void 0;
+  }
+}
+function hex(byte) {
+  return byte.charCodeAt(0).toString(16).padStart(2, "0");
+}
+function indented(text) {
+  try {
+    JSON.parse(text);
+  } catch {
+    return text;
+  }
+  let depth = 0;
+  const newLine = (step) => `
+${"  ".repeat(Math.min(depth += step, MAX_INDENT))}`;
+  return text.replace(/"(?:\\.|[^"\\])*"|\{}|\[]|[{}[\],:\s]/g, (token) => {
+    if (token === "{" || token === "[") return token + newLine(1);
+    if (token === "}" || token === "]") return newLine(-1) + token;
+    return token === "," ? token + newLine(0) : token === ":" ? ": " : token.trim();
+  });
+}
+function linesOf(value) {
+  if (!value) return [];
+  const text = textOf(value);
+  if (text !== void 0) return indented(text).split("\n");
+  const parts = atob(value.base64).split(/(?<=[ -~]{4})(?=[^ -~])/);
+  return parts.map((part) => part.replace(/[^ -~]|\\/g, (byte) => `\\x${hex(byte)}`));
+}
+function diff(before, after) {
+  const hunks = [];
+  for (const [sign, line] of edits(linesOf(before), linesOf(after))) {
+    const last = hunks.at(-1);
+    if (last?.sign === sign) last.lines.push(line);
+    else hunks.push({ sign, lines: [line] });
+  }
+  hunks.forEach(({ sign, lines: lines2 }, index) => {
+    const head = index > 0 ? CONTEXT_LINES : 0;
+    const hidden = lines2.length - head - (index < hunks.length - 1 ? CONTEXT_LINES : 0);
+    if (sign === " " && hidden > 1) lines2.splice(head, hidden, "\u22EF");
+  });
+  return hunks.some(({ sign }) => sign !== " ") ? hunks : [];
+}
+function* edits(a, b) {
+  let [start, endA, endB] = [0, a.length, b.length];
+  while (start < endA && a[start] === b[start]) yield [" ", a[start++] ?? ""];
+  while (start < Math.min(endA, endB) && a[endA - 1] === b[endB - 1])
+    [endA, endB] = [endA - 1, endB - 1];
+  const cell = (i, j) => (i - start) * (endB - start + 1) + j - start;
+  const lengths = new Uint16Array(cell(endA, endB) > MAX_PAIRS ? 0 : cell(endA, endB));
+  const common = (i, j) => lengths[cell(i, j)] ?? 0;
+  for (let i = endA - 1; i >= start && lengths.length > 0; i--) {
+    for (let j = endB - 1; j >= start; j--) {
+      lengths[cell(i, j)] = a[i] === b[j] ? common(i + 1, j + 1) + 1 : Math.max(common(i + 1, j), common(i, j + 1));
+    }
+  }
+  for (let [i, j] = [start, start]; i < endA || j < endB; ) {
+    if (i < endA && j < endB && a[i] === b[j]) {
+      yield [" ", a[i++] ?? ""];
+      j++;
+    } else if (j === endB || i < endA && common(i + 1, j) >= common(i, j + 1)) {
+      yield ["-", a[i++] ?? ""];
+    } else {
+      yield ["+", b[j++] ?? ""];
+    }
+  }
+  for (const line of a.slice(endA)) yield [" ", line];
+}
+
+// src/main/typescript/keys/key-panel.tsx
+function KeyPanel({ route: route2 }) {
+  const { value: found, error } = useLoaded(...storeRequest("value", { key: route2.open }), {
+    everyMillis: 2e3
+  });
+  return /* @__PURE__ */ h13(Panel, { kicker: "Key", title: route2.open }, found ? /* @__PURE__ */ h13("div", { class: "panel-body" }, found.value ? /* @__PURE__ */ h13(Fragment8, null, /* @__PURE__ */ h13(
+    Facts,
+    {
+      facts: [
+        ["Size", formatBytes(found.value.size)],
+        ["Version", found.version],
+        ["Revision", found.revision],
+        ["Lease", found.lease]
+      ]
+    }
+  ), found.value.size > 0 && /* @__PURE__ */ h13("pre", { class: "yaml value" }, displayed(found.value)), isCut(found.value) && /* @__PURE__ */ h13("p", { class: "muted" }, "Only the first 64 KiB are shown.")) : /* @__PURE__ */ h13("p", { class: "callout warn" }, "This key does not exist now."), /* @__PURE__ */ h13("h3", null, "Versions"), /* @__PURE__ */ h13(Versions, { route: route2, revision: found.revision })) : /* @__PURE__ */ h13(Pending, { error }));
+}
+function Versions({ route: route2, revision }) {
+  const request = storeRequest("versions", { key: route2.open, from: route2.at });
+  const { value, error } = useLoaded(...request, { version: revision });
+  const complete = value?.items.at(-1)?.type === "Added";
+  return /* @__PURE__ */ h13(Fragment8, null, route2.at && /* @__PURE__ */ h13("a", { href: hashOf({ ...route2, at: "" }) }, "Start at the newest version"), value?.items.map((change) => /* @__PURE__ */ h13(Version, { key: change.position, change })) ?? /* @__PURE__ */ h13(Pending, { error }), value?.next && /* @__PURE__ */ h13("a", { href: hashOf({ ...route2, at: value.next }) }, "Older versions"), value && !value.next && !complete && value.compactRevision > 0 && /* @__PURE__ */ h13("p", { class: "muted" }, "Changes up to revision ", value.compactRevision, " have been compacted."));
+}
+function Version({ change }) {
+  const { before, value } = change;
+  const hunks = useMemo3(() => diff(before, value), [change.position]);
+  const cut = [before, value].some((each) => each && isCut(each));
+  return /* @__PURE__ */ h13("section", { "aria-label": `Revision ${change.revision}` }, /* @__PURE__ */ h13("h4", { class: "change-heading" }, change.time && /* @__PURE__ */ h13(ChangeTime, { change }), /* @__PURE__ */ h13(ChangeType, { type: change.type }), /* @__PURE__ */ h13(KeyAuthor, { change }), /* @__PURE__ */ h13("span", { class: "muted" }, "revision ", change.revision)), hunks.length > 0 && /* @__PURE__ */ h13("div", { class: "diff value" }, hunks.map(({ sign, lines: lines2 }) => {
+    const Lines = sign === "-" ? "del" : sign === "+" ? "ins" : "code";
+    return /* @__PURE__ */ h13(Lines, null, lines2.join("\n"));
+  })), cut && /* @__PURE__ */ h13("p", { class: "muted" }, "Only the first 64 KiB are compared."), !cut && value && hunks.length === 0 && /* @__PURE__ */ h13("p", { class: "muted" }, before?.base64 === value.base64 ? "The same value." : "Only its formatting differs."));
+}
+function KeyAuthor({ change: { storeUser, user } }) {
+  return /* @__PURE__ */ h13("span", null, /* @__PURE__ */ h13("span", { class: "name" }, storeUser), " ", user && /* @__PURE__ */ h13("span", { class: "muted" }, "for ", user));
+}
+
+// src/main/typescript/keys/keys-page.tsx
+var REFRESH = { everyMillis: 1e4 };
+function KeysPage({ route: route2 }) {
+  const { view, prefix } = route2;
+  return /* @__PURE__ */ h14(Fragment9, null, /* @__PURE__ */ h14("div", { class: "toolbar" }, /* @__PURE__ */ h14(
+    Tabs,
+    {
+      label: "Views",
+      route: { ...route2, from: "", at: "" },
+      field: "view",
+      names: ["Present", "Changes", "Deletions"]
+    }
+  ), /* @__PURE__ */ h14(
+    "button",
+    {
+      "aria-disabled": !prefix,
+      onClick: () => enter(prefix.replace(/(^\/)?[^/]*\/?$/, ""))
+    },
+    "Up"
+  ), /* @__PURE__ */ h14(
+    "input",
+    {
+      key: prefix,
+      id: "filter",
+      type: "search",
+      "aria-label": "Prefix",
+      placeholder: "Type a prefix, and press Enter",
+      autocomplete: "off",
+      spellcheck: false,
+      defaultValue: prefix,
+      onKeyDown: (event) => {
+        if (event.key === "Enter") enter(event.currentTarget.value);
+      }
+    }
+  )), view === "changes" || view === "deletions" ? /* @__PURE__ */ h14(Changes, { route: route2, view }) : /* @__PURE__ */ h14(Present, { route: route2 }));
+}
+function enter(prefix) {
+  navigate({ prefix, from: "", open: "", at: "" });
+  focusGrid();
+}
+function Present({ route: route2 }) {
+  const { prefix, from } = route2;
+  const loaded = useLoaded(...storeRequest("keys", { prefix, from }), {
+    ...REFRESH,
+    version: route2.open
+  });
+  return /* @__PURE__ */ h14(
+    KeyTable,
+    {
+      route: route2,
+      label: "Keys",
+      loaded,
+      columns: [
+        {
+          title: "Key",
+          width: "minmax(220px, 1fr)",
+          cell: ({ key }) => /* @__PURE__ */ h14(KeyName, { name: key, prefix })
+        },
+        {
+          title: "Contains",
+          width: "130px",
+          cell: ({ count }) => count !== void 0 && countOf(count, "key")
+        },
+        { title: "Version", width: "90px", cell: ({ version }) => version },
+        { title: "Revision", width: "110px", cell: ({ revision }) => revision }
+      ],
+      open: route2.open,
+      onOpen: ({ key, count }) => count === void 0 ? navigate({ open: key, at: "" }) : enter(key),
+      total: loaded.value && countOf(loaded.value.count, "key")
+    }
+  );
+}
+function Changes({ route: route2, view }) {
+  const { prefix, from } = route2;
+  const { value, error } = useLoaded(...storeRequest(view, { prefix, from }), from ? {} : REFRESH);
+  const items = value?.items.map((change) => ({ key: change.position, change })) ?? [];
+  return /* @__PURE__ */ h14(
+    KeyTable,
+    {
+      route: route2,
+      label: view === "changes" ? "Changes" : "Deletions",
+      loaded: { value: value && { ...value, items }, error },
+      columns: [
+        { title: "Time", width: "160px", cell: ({ change }) => /* @__PURE__ */ h14(ChangeTime, { change }) },
+        {
+          title: "Change",
+          width: "104px",
+          cell: ({ change }) => /* @__PURE__ */ h14(ChangeType, { type: change.type })
+        },
+        {
+          title: "Key",
+          width: "minmax(220px, 3fr)",
+          cell: ({ change }) => /* @__PURE__ */ h14(KeyName, { name: change.key, prefix })
+        },
+        {
+          title: "By",
+          width: "minmax(130px, 1fr)",
+          cell: ({ change }) => /* @__PURE__ */ h14(KeyAuthor, { change })
+        }
+      ],
+      open: route2.open && route2.at,
+      onOpen: ({ change }) => navigate({ open: change.key, at: change.position })
+    }
+  );
+}
+function KeyName({ name, prefix }) {
+  const shared = name.startsWith(prefix) ? prefix : "";
+  return /* @__PURE__ */ h14("span", { title: name }, /* @__PURE__ */ h14("span", { class: "muted" }, shared), /* @__PURE__ */ h14("span", { class: "name" }, name.slice(shared.length)));
+}
+function KeyTable(props) {
+  const { route: route2, label } = props;
+  const { value, error } = props.loaded;
+  return /* @__PURE__ */ h14(Fragment9, null, /* @__PURE__ */ h14("div", { class: "split" }, /* @__PURE__ */ h14(
+    Grid,
+    {
+      ...props,
+      rows: value?.items ?? [],
+      query: [label, route2.prefix, route2.from].join(" ")
+    },
+    value ? /* @__PURE__ */ h14(Notice, { title: `No ${label.toLowerCase()}` }, value.next && "The next page searches older changes.") : /* @__PURE__ */ h14(Pending, { error })
+  ), route2.open && /* @__PURE__ */ h14(KeyPanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h14(Footer, null, value && error && /* @__PURE__ */ h14(Status, { tone: "bad" }, "Out of date: ", error.message), props.total && /* @__PURE__ */ h14("span", { id: "count" }, props.total), value?.partial && /* @__PURE__ */ h14(Status, { tone: "warn" }, "Only the keys that you may read"), route2.from && /* @__PURE__ */ h14("a", { href: hashOf({ ...route2, from: "" }) }, "First page"), value?.next && /* @__PURE__ */ h14("a", { href: hashOf({ ...route2, from: value.next }) }, "Next page")));
 }
 
 // src/main/typescript/sign-in.tsx
-import { h as h11 } from "preact";
-import { useState as useState4 } from "preact/hooks";
+import { Fragment as Fragment10, h as h15 } from "preact";
+import { useState as useState5 } from "preact/hooks";
 function SignIn() {
   const reason = useObservable(signInReason);
-  const [token, setToken] = useState4("");
-  return /* @__PURE__ */ h11("main", { class: "sign-in" }, /* @__PURE__ */ h11(
+  const [token, setToken] = useState5("");
+  return /* @__PURE__ */ h15("main", { class: "sign-in" }, /* @__PURE__ */ h15(
     "form",
     {
       onSubmit: (event) => {
@@ -1243,11 +1635,10 @@ function SignIn() {
         void signInWithToken(token.trim());
       }
     },
-    /* @__PURE__ */ h11("img", { src: "icon.svg", alt: "", width: 40, height: 40 }),
-    /* @__PURE__ */ h11("h1", null, "Sign in to Leme"),
-    reason && /* @__PURE__ */ h11("p", { class: "callout warn", role: "alert" }, reason),
-    /* @__PURE__ */ h11("p", { class: "muted" }, "Open the link that ", /* @__PURE__ */ h11("code", null, "leme console"), " prints, or paste a token that the gateway accepts. The console can do what that user may do."),
-    /* @__PURE__ */ h11("label", null, "Bearer token", /* @__PURE__ */ h11(
+    /* @__PURE__ */ h15("img", { src: "icon.svg", alt: "", width: 40, height: 40 }),
+    /* @__PURE__ */ h15("h1", null, "Sign in to Leme"),
+    reason && /* @__PURE__ */ h15("p", { class: "callout warn", role: "alert" }, reason),
+    BARE_STORE ? /* @__PURE__ */ h15("p", { class: "muted" }, "Start ", /* @__PURE__ */ h15("code", null, "leme console"), " again, and open the link that it prints.") : /* @__PURE__ */ h15(Fragment10, null, /* @__PURE__ */ h15("p", { class: "muted" }, "Open the link that ", /* @__PURE__ */ h15("code", null, "leme console"), " prints, or paste a token that the gateway accepts. The console can do what that user may do."), /* @__PURE__ */ h15("label", null, "Bearer token", /* @__PURE__ */ h15(
       "input",
       {
         type: "password",
@@ -1257,18 +1648,20 @@ function SignIn() {
         value: token,
         onInput: (event) => setToken(event.currentTarget.value)
       }
-    )),
-    /* @__PURE__ */ h11("button", { class: "primary" }, "Sign in")
+    )), /* @__PURE__ */ h15("button", { class: "primary" }, "Sign in"))
   ));
 }
 
 // src/main/typescript/store/store-page.tsx
-import { h as h14 } from "preact";
-import { useLayoutEffect as useLayoutEffect5, useRef as useRef5, useState as useState6 } from "preact/hooks";
+import { h as h19 } from "preact";
 
 // src/main/typescript/api/stores.ts
-async function listStores(signal) {
-  return (await json(`${HISTORY_API}/stores`, { signal })).items;
+function isFollower(store) {
+  return store.follow !== void 0 && store.follow.phase !== "PROMOTED";
+}
+async function listStores(signal, recent = false) {
+  const path = `${HISTORY_API}/stores${recent ? "?recent=true" : ""}`;
+  return (await json(path, { signal })).items;
 }
 function getTop(store, sort, signal) {
   const path = `${HISTORY_API}/stores/${encodeURIComponent(store)}/top?limit=8&sort=${sort}`;
@@ -1276,29 +1669,69 @@ function getTop(store, sort, signal) {
 }
 
 // src/main/typescript/model/samples.ts
+var WINDOW_SECONDS = 300;
+var MIN_INTERVAL_SECONDS = 0.5;
+var LONG_INTERVAL_SECONDS = 10;
+function samplesOf(readings) {
+  const [first, ...later] = readings.toSorted((a, b) => secondsOf(a) - secondsOf(b));
+  if (!first) return [];
+  const start = secondsOf(later.at(-1) ?? first) - WINDOW_SECONDS;
+  const samples = [];
+  let before = first;
+  for (const after of later) {
+    const [from, to] = [secondsOf(before), secondsOf(after)];
+    if (to - from < MIN_INTERVAL_SECONDS) continue;
+    const sample = sampleBetween(before, after);
+    if (to > start && (samples.length === 0 || to - from > LONG_INTERVAL_SECONDS)) {
+      samples.push({
+        ...sample,
+        seconds: Math.max(from, start),
+        lag: before.follow?.lagSeconds ?? null
+      });
+    }
+    if (to > start) samples.push(sample);
+    before = after;
+  }
+  return samples;
+}
+function secondsOf({ time }) {
+  return Date.parse(time) / 1e3;
+}
 function sampleBetween(before, after) {
-  const elapsed = (Date.parse(after.time) - Date.parse(before.time)) / 1e3;
-  const comparable = before.calls.since === after.calls.since && elapsed > 0;
-  const rate = (count) => comparable && count >= 0 ? count / elapsed : null;
-  const reads = subtract(after.calls.reads, before.calls.reads);
-  const writes = subtract(after.calls.writes, before.calls.writes);
-  const latency = (calls, rank) => comparable ? quantile(rank, calls, after.calls.bucketSeconds) : null;
+  const elapsed = secondsOf(after) - secondsOf(before);
+  const [old, calls] = before.calls?.since === after.calls?.since ? [before.calls, after.calls] : [];
+  const rate = (count = NaN) => elapsed > 0 && count >= 0 ? count / elapsed : null;
+  const reads = subtract(calls?.reads, old?.reads);
+  const writes = subtract(calls?.writes, old?.writes);
+  const failed = (of) => of ? of.reads.failed + of.writes.failed : NaN;
+  const latency = (of, rank) => of && calls ? quantile(rank, of, calls.bucketSeconds) : null;
   return {
-    seconds: Date.parse(after.time) / 1e3,
+    seconds: secondsOf(after),
     revisions: rate(Number(after.revision) - Number(before.revision)),
-    reads: rate(reads.count),
-    writes: rate(writes.count),
-    failures: rate(reads.failed + writes.failed),
+    reads: rate(reads?.count),
+    writes: rate(writes?.count),
+    failures: rate(failed(calls) - failed(old)),
     readMedian: latency(reads, 0.5),
     readP99: latency(reads, 0.99),
     writeMedian: latency(writes, 0.5),
-    writeP99: latency(writes, 0.99)
+    writeP99: latency(writes, 0.99),
+    syncMedian: slowestSync(before, after, 0.5),
+    syncP99: slowestSync(before, after, 0.99),
+    lag: after.follow?.lagSeconds ?? null
   };
 }
+function slowestSync(before, { members = [] }, rank) {
+  const times = members.flatMap(({ id, status }) => {
+    const old = before.members?.find((member) => member.id === id);
+    const syncs = subtract(status?.syncs, old?.status?.syncs);
+    return (syncs && quantile(rank, syncs, status?.syncs?.bucketSeconds ?? [])) ?? [];
+  });
+  return times.length > 0 ? Math.max(...times) : null;
+}
 function subtract(after, before) {
+  if (!after || !before) return void 0;
   return {
     count: after.count - before.count,
-    failed: after.failed - before.failed,
     buckets: after.buckets.map((count, index) => count - (before.buckets[index] ?? 0))
   };
 }
@@ -1311,9 +1744,13 @@ function quantile(rank, { count, buckets }, bounds) {
   return lower + (upper - lower) * (rank * count - below2) / (within - below2);
 }
 
+// src/main/typescript/store/plots.tsx
+import { h as h17 } from "preact";
+import { useLayoutEffect as useLayoutEffect6, useState as useState7 } from "preact/hooks";
+
 // src/main/typescript/store/plot.tsx
-import { h as h12 } from "preact";
-import { useLayoutEffect as useLayoutEffect4, useRef as useRef4, useState as useState5 } from "preact/hooks";
+import { h as h16 } from "preact";
+import { useLayoutEffect as useLayoutEffect5, useRef as useRef4, useState as useState6 } from "preact/hooks";
 import uPlot from "uplot";
 
 // src/main/typescript/ui/theme.ts
@@ -1347,9 +1784,9 @@ function Plot(props) {
   const { lines: lines2, samples, format } = props;
   const frame = useRef4(null);
   const plot = useRef4();
-  const [pointed, setPointed] = useState5(null);
+  const [pointed, setPointed] = useState6(null);
   const currentTheme = useObservable(theme);
-  useLayoutEffect4(() => {
+  useLayoutEffect5(() => {
     const element = frame.current;
     if (!element) return;
     const made = new uPlot(options(props, element, setPointed), [], element);
@@ -1363,13 +1800,13 @@ function Plot(props) {
       made.destroy();
     };
   }, [currentTheme]);
-  useLayoutEffect4(() => {
+  useLayoutEffect5(() => {
     const values = lines2.map(({ field }) => samples.map((sample) => sample[field]));
     plot.current?.setData([samples.map(({ seconds }) => seconds), ...values]);
   }, [samples, currentTheme]);
-  return /* @__PURE__ */ h12("figure", { class: "card" }, /* @__PURE__ */ h12("figcaption", null, props.title), /* @__PURE__ */ h12("div", { class: "plot", ref: frame, "aria-hidden": true }), /* @__PURE__ */ h12("ul", { class: "legend" }, lines2.map(({ label, field, colour, dashed }) => {
+  return /* @__PURE__ */ h16("figure", { class: "card" }, /* @__PURE__ */ h16("figcaption", null, props.title), samples.length > 1 && samples.every((sample) => lines2.every(({ field }) => sample[field] === null)) && /* @__PURE__ */ h16("p", { class: "muted no-values" }, props.empty), /* @__PURE__ */ h16("div", { class: "plot", ref: frame, "aria-hidden": true }), /* @__PURE__ */ h16("ul", { class: "legend" }, lines2.map(({ label, field, colour, dashed }) => {
     const value = samples.at(pointed ?? -1)?.[field] ?? null;
-    return /* @__PURE__ */ h12("li", null, /* @__PURE__ */ h12("i", { class: dashed ? "dashed" : void 0, style: { color: `var(${colour})` } }), /* @__PURE__ */ h12("span", { class: "muted" }, label), " ", value === null ? "\u2013" : format(value));
+    return /* @__PURE__ */ h16("li", null, /* @__PURE__ */ h16("i", { class: dashed ? "dashed" : void 0, style: { color: `var(${colour})` } }), /* @__PURE__ */ h16("span", { class: "muted" }, label), " ", value === null ? "\u2013" : format(value));
   })));
 }
 function options({ lines: lines2, format }, element, point) {
@@ -1398,7 +1835,8 @@ function options({ lines: lines2, format }, element, point) {
     axes: [
       {
         ...axis,
-        size: 22,
+        size: 26,
+        gap: 9,
         space: 90,
         grid: { show: false },
         values: (_, ticks) => ticks.map((seconds) => formatTime(seconds * 1e3).slice(-8))
@@ -1427,14 +1865,85 @@ function isolatedPoints(plot, series) {
   return [...values.keys()].filter((index) => has(index) && !has(index - 1) && !has(index + 1));
 }
 
+// src/main/typescript/store/plots.tsx
+var REVISIONS = [{ label: "all writers", field: "revisions", colour: "--accent" }];
+var CALLS = [
+  { label: "writes", field: "writes", colour: "--accent" },
+  { label: "reads", field: "reads", colour: "--second" },
+  { label: "failed", field: "failures", colour: "--bad" }
+];
+var LATENCIES = [
+  { label: "write median", field: "writeMedian", colour: "--accent" },
+  { label: "write p99", field: "writeP99", colour: "--accent", dashed: true },
+  { label: "read median", field: "readMedian", colour: "--second" },
+  { label: "read p99", field: "readP99", colour: "--second", dashed: true }
+];
+var SYNCS = [
+  { label: "median", field: "syncMedian", colour: "--accent" },
+  { label: "p99", field: "syncP99", colour: "--accent", dashed: true }
+];
+var LAG = [{ label: "lag", field: "lag", colour: "--second" }];
+function Plots({ store }) {
+  const { name } = store.metadata;
+  const { value: first } = useLoaded(name, (signal) => listStores(signal, true));
+  const [own, setOwn] = useState7([]);
+  useLayoutEffect6(() => setOwn([...own, store].slice(-WINDOW_SECONDS)), [store]);
+  const recent = first?.find(({ metadata }) => metadata.name === name)?.recent ?? [];
+  const having = (field) => samplesOf([...recent, ...own].filter((each) => each[field]));
+  const calls = having("calls");
+  return /* @__PURE__ */ h17("div", { class: "cards plots" }, /* @__PURE__ */ h17(
+    Plot,
+    {
+      title: "Revisions a second",
+      lines: REVISIONS,
+      samples: having("revision"),
+      format: formatRate
+    }
+  ), isFollower(store) && /* @__PURE__ */ h17(
+    Plot,
+    {
+      title: "Lag behind the source",
+      lines: LAG,
+      samples: having("follow"),
+      format: formatSeconds
+    }
+  ), store.calls && /* @__PURE__ */ h17(
+    Plot,
+    {
+      title: "This gateway's calls a second",
+      lines: CALLS,
+      samples: calls,
+      format: formatRate
+    }
+  ), store.calls ? /* @__PURE__ */ h17(
+    Plot,
+    {
+      title: "Latency of those calls",
+      lines: LATENCIES,
+      samples: calls,
+      format: formatSeconds,
+      empty: "No calls in this time"
+    }
+  ) : /* @__PURE__ */ h17(
+    Plot,
+    {
+      title: "Disk syncs of the slowest member",
+      lines: SYNCS,
+      samples: having("members"),
+      format: formatSeconds,
+      empty: store.members?.some(({ status }) => status?.syncs) ? "No syncs in this time" : "No member's /metrics can be read"
+    }
+  ));
+}
+
 // src/main/typescript/store/top-section.tsx
-import { Fragment as Fragment7, h as h13 } from "preact";
+import { Fragment as Fragment11, h as h18 } from "preact";
 function TopSection({ route: route2, store }) {
   const sort = route2.tab === "space" ? "bytes" : "count";
   const { value, error } = useLoaded(`${store} ${sort}`, (signal) => getTop(store, sort, signal), {
     everyMillis: 2e3
   });
-  return /* @__PURE__ */ h13("section", { "aria-labelledby": "top-title" }, /* @__PURE__ */ h13("div", { class: "section-heading" }, /* @__PURE__ */ h13("h2", { id: "top-title" }, "Top"), /* @__PURE__ */ h13(
+  return /* @__PURE__ */ h18("section", { "aria-labelledby": "top-title" }, /* @__PURE__ */ h18("div", { class: "section-heading" }, /* @__PURE__ */ h18("h2", { id: "top-title" }, "Top"), /* @__PURE__ */ h18(
     Tabs,
     {
       label: "Top",
@@ -1442,12 +1951,13 @@ function TopSection({ route: route2, store }) {
       field: "tab",
       names: ["Writes", "Reads", "Watches", "Space"]
     }
-  )), value?.warnings?.map((warning) => /* @__PURE__ */ h13("p", { class: "callout warn" }, warning)), value ? /* @__PURE__ */ h13("div", { class: "cards pairs" }, /* @__PURE__ */ h13(Charts, { top: value, tab: route2.tab })) : /* @__PURE__ */ h13(Pending, { error }));
+  )), value?.warnings?.map((warning) => /* @__PURE__ */ h18("p", { class: "callout warn" }, warning)), value ? /* @__PURE__ */ h18("div", { class: "cards pairs" }, /* @__PURE__ */ h18(Charts, { top: value, tab: route2.tab })) : /* @__PURE__ */ h18(Pending, { error }));
 }
 function Charts({ top, tab }) {
-  if (tab === "space") return /* @__PURE__ */ h13(Space, { top });
-  if (tab !== "reads" && tab !== "watches") return /* @__PURE__ */ h13(Rankings, { top, of: top.writes });
-  return /* @__PURE__ */ h13(Fragment7, null, /* @__PURE__ */ h13(Rankings, { top, of: top.gateway?.[tab], source: " at the gateway" }), /* @__PURE__ */ h13(Rankings, { top, of: top[tab], source: " at the store" }));
+  if (tab === "space") return /* @__PURE__ */ h18(Space, { top });
+  if (tab !== "reads" && tab !== "watches") return /* @__PURE__ */ h18(Rankings, { top, of: top.writes });
+  if (!top.gateway) return /* @__PURE__ */ h18(Rankings, { top, of: top[tab] });
+  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18(Rankings, { top, of: top.gateway[tab], source: " at the gateway" }), /* @__PURE__ */ h18(Rankings, { top, of: top[tab], source: " at the store" }));
 }
 function Rankings({ top, of, source = "" }) {
   const rates = ({ perSecond, bytesPerSecond }) => ({
@@ -1462,7 +1972,7 @@ function Rankings({ top, of, source = "" }) {
     note: row.client
   }));
   const empty = "Nothing in the last seconds.";
-  return /* @__PURE__ */ h13(Fragment7, null, /* @__PURE__ */ h13(Bars, { title: `Prefixes${source}`, bars: prefixes, empty }), /* @__PURE__ */ h13(Bars, { title: `Clients${source}`, bars: clients, empty }));
+  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18(Bars, { title: `Prefixes${source}`, bars: prefixes, empty }), /* @__PURE__ */ h18(Bars, { title: `Clients${source}`, bars: clients, empty }));
 }
 function Space({ top }) {
   const { space } = top;
@@ -1474,89 +1984,71 @@ function Space({ top }) {
   })).sort((a, b) => b.size - a.size);
   const caveat = space?.complete === false ? ", so far" : space?.sampled ? ", estimated" : "";
   const empty = space ? "No keys." : "Not measured yet.";
-  return /* @__PURE__ */ h13(Fragment7, null, /* @__PURE__ */ h13(Bars, { title: `Present values${caveat}`, bars: bars("bytes"), empty }), /* @__PURE__ */ h13(Bars, { title: `Their history${caveat}`, bars: bars("historyBytes"), empty }));
+  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18(Bars, { title: `Present values${caveat}`, bars: bars("bytes"), empty }), /* @__PURE__ */ h18(Bars, { title: `Their history${caveat}`, bars: bars("historyBytes"), empty }));
 }
 function below(top, prefix) {
   return prefix.startsWith(top.prefix) && prefix.slice(top.prefix.length) || prefix;
 }
 function Bars({ title, bars = [], empty }) {
   const largest = Math.max(Number.MIN_VALUE, ...bars.map(({ size }) => size));
-  return /* @__PURE__ */ h13("figure", { class: "card" }, /* @__PURE__ */ h13("figcaption", null, title), bars.length === 0 && /* @__PURE__ */ h13("p", { class: "muted" }, empty), /* @__PURE__ */ h13("ol", { class: "bars" }, bars.map(({ label, note, size, value, detail }) => /* @__PURE__ */ h13("li", null, /* @__PURE__ */ h13("span", { class: "bar", title: label, style: { "--share": `${100 * size / largest}%` } }, label, " ", /* @__PURE__ */ h13("span", { class: "muted" }, note)), /* @__PURE__ */ h13("span", null, value), /* @__PURE__ */ h13("span", { class: "muted" }, detail)))));
+  return /* @__PURE__ */ h18("figure", { class: "card" }, /* @__PURE__ */ h18("figcaption", null, title), bars.length === 0 && /* @__PURE__ */ h18("p", { class: "muted" }, empty), /* @__PURE__ */ h18("ol", { class: "bars" }, bars.map(({ label, note, size, value, detail }) => /* @__PURE__ */ h18("li", null, /* @__PURE__ */ h18("span", { class: "bar", title: label, style: { "--share": `${100 * size / largest}%` } }, label, " ", /* @__PURE__ */ h18("span", { class: "muted" }, note)), /* @__PURE__ */ h18("span", null, value), /* @__PURE__ */ h18("span", { class: "muted" }, detail)))));
 }
 
 // src/main/typescript/store/store-page.tsx
-var MAX_SAMPLES = 300;
-var REVISIONS = [{ label: "all writers", field: "revisions", colour: "--accent" }];
-var CALLS = [
-  { label: "writes", field: "writes", colour: "--accent" },
-  { label: "reads", field: "reads", colour: "--second" },
-  { label: "failed", field: "failures", colour: "--bad" }
-];
-var LATENCIES = [
-  { label: "write median", field: "writeMedian", colour: "--accent" },
-  { label: "write p99", field: "writeP99", colour: "--accent", dashed: true },
-  { label: "read median", field: "readMedian", colour: "--second" },
-  { label: "read p99", field: "readP99", colour: "--second", dashed: true }
-];
+var PHASES = {
+  IMPORTING: "Importing a snapshot of",
+  FOLLOWING: "Following",
+  PROMOTING: "Taking over from"
+};
 function StorePage({ route: route2 }) {
   const { value: stores, error } = useLoaded("stores", listStores, { everyMillis: 1e3 });
   const store = stores?.find(({ metadata }) => metadata.name === route2.store) ?? stores?.[0];
-  if (!stores || !store) return /* @__PURE__ */ h14(Pending, { error });
+  if (!stores || !store) return /* @__PURE__ */ h19(Pending, { error });
   const { name } = store.metadata;
-  return /* @__PURE__ */ h14("div", { class: "dashboard" }, stores.length > 1 && /* @__PURE__ */ h14("label", null, "Store", /* @__PURE__ */ h14("select", { value: name, onChange: (event) => navigate({ store: event.currentTarget.value }) }, stores.map(({ metadata }) => /* @__PURE__ */ h14("option", null, metadata.name)))), [...error?.status ? [error.message] : [], ...store.errors ?? []].map((text) => /* @__PURE__ */ h14("p", { class: "callout bad" }, text)), /* @__PURE__ */ h14("div", { class: "overview" }, /* @__PURE__ */ h14(Figures, { store }), /* @__PURE__ */ h14(Members, { store })), /* @__PURE__ */ h14(Plots, { key: name, store }), /* @__PURE__ */ h14(TopSection, { route: route2, store: name }));
+  return /* @__PURE__ */ h19("div", { class: "dashboard" }, stores.length > 1 && /* @__PURE__ */ h19("label", null, "Store", /* @__PURE__ */ h19("select", { value: name, onChange: (event) => navigate({ store: event.currentTarget.value }) }, stores.map(({ metadata }) => /* @__PURE__ */ h19("option", null, metadata.name)))), [...error?.status ? [error.message] : [], ...store.errors ?? []].map((text) => /* @__PURE__ */ h19("p", { class: "callout bad" }, text)), isFollower(store) && /* @__PURE__ */ h19(Source, { follow: store.follow }), /* @__PURE__ */ h19("div", { class: "overview" }, /* @__PURE__ */ h19(Figures, { store }), /* @__PURE__ */ h19(Members, { store })), /* @__PURE__ */ h19(Plots, { key: name, store }), store.follow?.phase !== "IMPORTING" && /* @__PURE__ */ h19(TopSection, { route: route2, store: name }));
 }
-function Figures({ store: { members = [], leader, revision, sizeBytes } }) {
+function Figures({ store }) {
+  const { members = [], leader, revision, sizeBytes, quotaBytes = 0 } = store;
+  const used = Math.max(0, ...members.map(({ status }) => status?.sizeBytes ?? 0)) / quotaBytes;
   const leading = members.find(({ id }) => id === leader);
   const figures = [
-    ["Leader", leader ? leading?.name ?? leader : /* @__PURE__ */ h14(Status, { tone: "bad" }, "None")],
+    ["Leader", leader ? leading?.name ?? leader : /* @__PURE__ */ h19(Status, { tone: "bad" }, "None")],
     ["Revision", revision ? formatCount(Number(revision)) : "\u2013"],
     ["Size", sizeBytes === void 0 ? "\u2013" : formatBytes(sizeBytes)]
   ];
-  return /* @__PURE__ */ h14("dl", { class: "card figures" }, figures.map(([name, value]) => /* @__PURE__ */ h14("div", null, /* @__PURE__ */ h14("dt", null, name), /* @__PURE__ */ h14("dd", null, value))));
+  return /* @__PURE__ */ h19("dl", { class: "card figures" }, figures.map(([name, value]) => /* @__PURE__ */ h19("div", null, /* @__PURE__ */ h19("dt", null, name), /* @__PURE__ */ h19("dd", null, value))), /* @__PURE__ */ h19("div", { class: "quota" }, /* @__PURE__ */ h19("dt", null, "Quota"), quotaBytes > 0 ? /* @__PURE__ */ h19("dd", null, /* @__PURE__ */ h19("meter", { "aria-label": "Quota", value: used, low: 0.8, high: 0.95, optimum: 0 }), Math.round(100 * used), "% of ", formatBytes(quotaBytes)) : /* @__PURE__ */ h19("dd", null, "No limit reported")));
 }
 function Members({ store }) {
-  return /* @__PURE__ */ h14("div", { class: "card members" }, /* @__PURE__ */ h14("table", { "aria-label": "Members" }, /* @__PURE__ */ h14("thead", null, /* @__PURE__ */ h14("tr", null, ["Member", "State", "Revision", "Term", "Size", "Version"].map((title) => /* @__PURE__ */ h14("th", { scope: "col" }, title)))), /* @__PURE__ */ h14("tbody", null, store.members?.map((member) => /* @__PURE__ */ h14("tr", { key: member.id }, /* @__PURE__ */ h14("th", { scope: "row", class: "name", title: member.clientURLs?.join(", ") }, member.name || member.id), /* @__PURE__ */ h14("td", null, /* @__PURE__ */ h14(MemberState, { member, leads: member.id === store.leader })), /* @__PURE__ */ h14("td", null, member.status && formatCount(Number(member.status.revision))), /* @__PURE__ */ h14("td", null, member.status?.term), /* @__PURE__ */ h14("td", null, member.status && formatBytes(member.status.sizeBytes)), /* @__PURE__ */ h14("td", null, member.status?.version))))));
+  const { members = [] } = store;
+  const applied = Math.max(...members.map(({ status }) => status?.appliedIndex ?? 0));
+  const hasSyncs = members.some(({ status }) => status?.syncs);
+  return /* @__PURE__ */ h19("div", { class: "card members" }, /* @__PURE__ */ h19("table", { "aria-label": "Members" }, /* @__PURE__ */ h19("thead", null, /* @__PURE__ */ h19("tr", null, ["Member", "State", "Revision", "Entries behind", "Term", "Size", "Version"].map(
+    (title) => /* @__PURE__ */ h19("th", { scope: "col" }, title)
+  ), hasSyncs && /* @__PURE__ */ h19("th", { scope: "col", title: "Since the member's start" }, "Sync p99"))), /* @__PURE__ */ h19("tbody", null, members.map((member) => /* @__PURE__ */ h19("tr", { key: member.id }, /* @__PURE__ */ h19("th", { scope: "row", class: "name", title: member.clientURLs?.join(", ") }, member.name || member.id), /* @__PURE__ */ h19("td", null, /* @__PURE__ */ h19(MemberState, { member, store })), /* @__PURE__ */ h19("td", null, member.status && formatCount(Number(member.status.revision))), /* @__PURE__ */ h19("td", null, member.status && formatCount(applied - member.status.appliedIndex)), /* @__PURE__ */ h19("td", null, member.status?.term), /* @__PURE__ */ h19("td", null, member.status && formatBytes(member.status.sizeBytes)), /* @__PURE__ */ h19("td", null, member.status?.version), hasSyncs && /* @__PURE__ */ h19("td", null, syncP99(member)))))));
 }
-function MemberState({ member: { status, learner }, leads }) {
-  const role = leads ? "Leader" : learner ? "Learner" : "Follower";
-  if (!status) return /* @__PURE__ */ h14(Status, { tone: "warn" }, role, ", not reached");
+function MemberState({ member: { id, status, learner }, store }) {
+  const role = id === store.leader ? "Leader" : learner ? "Learner" : "Follower";
+  if (!status && !store.errors?.length)
+    return /* @__PURE__ */ h19(Status, { tone: "idle" }, role, ", not among the endpoints");
+  if (!status) return /* @__PURE__ */ h19(Status, { tone: "warn" }, role, ", not reached");
   const errors = status.errors ?? [];
-  return /* @__PURE__ */ h14(Status, { tone: errors.length > 0 ? "bad" : "good" }, [role, ...errors].join(", "));
+  return /* @__PURE__ */ h19(Status, { tone: errors.length > 0 ? "bad" : "good" }, [role, ...errors].join(", "));
 }
-function Plots({ store }) {
-  const [samples, setSamples] = useState6([]);
-  const last = useRef5(store);
-  useLayoutEffect5(() => {
-    if (Date.parse(store.time) > Date.parse(last.current.time)) {
-      setSamples([...samples, sampleBetween(last.current, store)].slice(-MAX_SAMPLES));
-    }
-    last.current = store;
-  }, [store]);
-  return /* @__PURE__ */ h14("div", { class: "cards" }, /* @__PURE__ */ h14(Plot, { title: "Revisions a second", lines: REVISIONS, samples, format: formatRate }), /* @__PURE__ */ h14(
-    Plot,
-    {
-      title: "This gateway's calls a second",
-      lines: CALLS,
-      samples,
-      format: formatRate
-    }
-  ), /* @__PURE__ */ h14(
-    Plot,
-    {
-      title: "Latency of those calls",
-      lines: LATENCIES,
-      samples,
-      format: formatSeconds
-    }
-  ));
+function Source({ follow }) {
+  const { phase, problem, sourceEndpoints, sourceRevision, lagSeconds } = follow;
+  return /* @__PURE__ */ h19("section", { class: "card source", "aria-label": "Source" }, /* @__PURE__ */ h19("strong", null, /* @__PURE__ */ h19(Status, { tone: problem ? "bad" : phase === "FOLLOWING" ? "good" : "warn" }, PHASES[phase] ?? phase, " ", sourceEndpoints.join(", "))), /* @__PURE__ */ h19("span", null, "Lag ", formatSeconds(lagSeconds)), sourceRevision !== "0" && /* @__PURE__ */ h19("span", { class: "muted" }, "Last seen at revision ", formatCount(Number(sourceRevision))), problem && /* @__PURE__ */ h19("p", { class: "callout bad" }, problem));
+}
+function syncP99({ status }) {
+  const seconds = status?.syncs ? quantile(0.99, status.syncs, status.syncs.bucketSeconds) : null;
+  return seconds === null ? "\u2013" : formatSeconds(seconds);
 }
 
 // src/main/typescript/history/history-page.tsx
-import { Fragment as Fragment12, h as h20 } from "preact";
+import { Fragment as Fragment16, h as h25 } from "preact";
 
 // src/main/typescript/history/changes-view.tsx
-import { Fragment as Fragment10, h as h17 } from "preact";
-import { useEffect as useEffect2, useMemo as useMemo3, useRef as useRef7, useState as useState9 } from "preact/hooks";
+import { Fragment as Fragment14, h as h22 } from "preact";
+import { useEffect as useEffect2, useMemo as useMemo4, useRef as useRef6, useState as useState10 } from "preact/hooks";
 
 // src/main/typescript/api/change-feed.ts
 var PAGE_CHANGES = 200;
@@ -1636,12 +2128,12 @@ function distinct(changes) {
 }
 
 // src/main/typescript/history/change-panel.tsx
-import { Fragment as Fragment9, h as h16 } from "preact";
-import { useState as useState8 } from "preact/hooks";
+import { Fragment as Fragment13, h as h21 } from "preact";
+import { useState as useState9 } from "preact/hooks";
 
 // src/main/typescript/history/undo-dialog.tsx
-import { Fragment as Fragment8, h as h15 } from "preact";
-import { useLayoutEffect as useLayoutEffect6, useRef as useRef6, useState as useState7 } from "preact/hooks";
+import { Fragment as Fragment12, h as h20 } from "preact";
+import { useLayoutEffect as useLayoutEffect7, useRef as useRef5, useState as useState8 } from "preact/hooks";
 
 // src/main/typescript/api/undo.ts
 var MAX_ATTEMPTS = 10;
@@ -1717,17 +2209,17 @@ var EFFECTS = {
 };
 function UndoDialog(props) {
   const { name } = props.change.metadata;
-  const dialog = useRef6(null);
-  const [attempt, setAttempt] = useState7(0);
-  const [sending, setSending] = useState7(false);
-  const [failure, setFailure] = useState7("");
+  const dialog = useRef5(null);
+  const [attempt, setAttempt] = useState8(0);
+  const [sending, setSending] = useState8(false);
+  const [failure, setFailure] = useState8("");
   const tried = useLoaded(`${name} ${attempt}`, (signal) => tryUndo(name, signal));
   const plan = tried.value?.plan;
   const request = tried.value?.refusal === void 0 ? plan?.request : void 0;
   const risky = request?.method === "DELETE" || Boolean(plan?.conflicts?.length) || plan?.risky;
-  const [acceptedPlan, setAcceptedPlan] = useState7();
+  const [acceptedPlan, setAcceptedPlan] = useState8();
   const blocked = sending || plan?.risky === true && acceptedPlan !== plan;
-  useLayoutEffect6(() => dialog.current?.showModal(), []);
+  useLayoutEffect7(() => dialog.current?.showModal(), []);
   async function confirm() {
     if (!plan || blocked) return;
     setSending(true);
@@ -1740,7 +2232,7 @@ function UndoDialog(props) {
       setSending(false);
     }
   }
-  return /* @__PURE__ */ h15(
+  return /* @__PURE__ */ h20(
     "dialog",
     {
       ref: dialog,
@@ -1748,8 +2240,8 @@ function UndoDialog(props) {
       onCancel: (event) => sending && event.preventDefault(),
       onClose: (event) => props.onClose(event.currentTarget.returnValue === "done")
     },
-    /* @__PURE__ */ h15("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
-    /* @__PURE__ */ h15("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h15("p", { class: "callout bad", role: "alert" }, failure), tried.value ? /* @__PURE__ */ h15(Preview, { ...tried.value, ...props }) : /* @__PURE__ */ h15(Pending, { error: tried.error }), request && plan?.risky && /* @__PURE__ */ h15("label", null, /* @__PURE__ */ h15(
+    /* @__PURE__ */ h20("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
+    /* @__PURE__ */ h20("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h20("p", { class: "callout bad", role: "alert" }, failure), tried.value ? /* @__PURE__ */ h20(Preview, { ...tried.value, ...props }) : /* @__PURE__ */ h20(Pending, { error: tried.error }), request && plan?.risky && /* @__PURE__ */ h20("label", null, /* @__PURE__ */ h20(
       "input",
       {
         type: "checkbox",
@@ -1757,7 +2249,7 @@ function UndoDialog(props) {
         onChange: (event) => setAcceptedPlan(event.currentTarget.checked ? plan : void 0)
       }
     ), " ", "Go ahead, although this may do harm that can't be undone")),
-    /* @__PURE__ */ h15("div", { class: "actions" }, /* @__PURE__ */ h15("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h15(
+    /* @__PURE__ */ h20("div", { class: "actions" }, /* @__PURE__ */ h20("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h20(
       "button",
       {
         class: risky ? "danger" : "primary",
@@ -1774,34 +2266,34 @@ function failureText({ status, message }) {
   return message;
 }
 function Preview({ plan, refusal, warnings, change }) {
-  return /* @__PURE__ */ h15(Fragment8, null, plan.request && /* @__PURE__ */ h15("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h15(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h15(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h15("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h15("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h15(Fragment8, null, /* @__PURE__ */ h15("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h15(Differences, { differences: plan.conflicts })) : null);
+  return /* @__PURE__ */ h20(Fragment12, null, plan.request && /* @__PURE__ */ h20("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h20(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h20(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h20("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h20("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h20(Differences, { differences: plan.conflicts })) : null);
 }
 
 // src/main/typescript/history/change-panel.tsx
 function ChangePanel({ route: route2 }) {
   const path = changePath(route2.open);
   const { value, error } = useLoaded(path, (signal) => json(path, { signal }));
-  return /* @__PURE__ */ h16(
+  return /* @__PURE__ */ h21(
     Panel,
     {
       kicker: value ? kickerOf(value.object) : "Change",
       title: value?.object.name ?? route2.open
     },
-    /* @__PURE__ */ h16("div", { class: "panel-body" }, value ? /* @__PURE__ */ h16(Details, { change: value }) : /* @__PURE__ */ h16(Pending, { error }))
+    /* @__PURE__ */ h21("div", { class: "panel-body" }, value ? /* @__PURE__ */ h21(Details, { change: value }) : /* @__PURE__ */ h21(Pending, { error }))
   );
 }
 function Details({ change }) {
-  const [undo, setUndo] = useState8("offered");
+  const [undo, setUndo] = useState9("offered");
   const { object, author = {}, revision } = change;
   const before = String(BigInt(revision) - 1n);
   const { namespace, name } = object;
   const scope = { page: "timeline", kind: kindId(object), namespace, name };
-  return /* @__PURE__ */ h16(Fragment9, null, /* @__PURE__ */ h16("div", { class: "actions" }, /* @__PURE__ */ h16("button", { class: "primary", onClick: () => setUndo("asked") }, "Undo\u2026"), /* @__PURE__ */ h16("a", { class: "button", href: hashOf({ ...scope, view: "compare", from: before }) }, "Compare with now"), /* @__PURE__ */ h16(ObjectLinks, { change, before, after: revision })), /* @__PURE__ */ h16("div", { role: "status" }, undo === "done" && /* @__PURE__ */ h16("p", { class: "callout good" }, "The change has been undone.")), /* @__PURE__ */ h16(
+  return /* @__PURE__ */ h21(Fragment13, null, /* @__PURE__ */ h21("div", { class: "actions" }, /* @__PURE__ */ h21("button", { class: "primary", onClick: () => setUndo("asked") }, "Undo\u2026"), /* @__PURE__ */ h21("a", { class: "button", href: hashOf({ ...scope, view: "compare", from: before }) }, "Compare with now"), /* @__PURE__ */ h21(ObjectLinks, { change, before, after: revision })), /* @__PURE__ */ h21("div", { role: "status" }, undo === "done" && /* @__PURE__ */ h21("p", { class: "callout good" }, "The change has been undone.")), /* @__PURE__ */ h21(
     Facts,
     {
       facts: [
-        ["Change", /* @__PURE__ */ h16(ChangeType, { type: change.type })],
-        ["Time", change.time && /* @__PURE__ */ h16(ChangeTime, { change })],
+        ["Change", /* @__PURE__ */ h21(ChangeType, { type: change.type })],
+        ["Time", change.time && /* @__PURE__ */ h21(ChangeTime, { change })],
         ["Revision", revision],
         ["User", author.user],
         ["Store user", !author.user && author.storeUser],
@@ -1811,12 +2303,12 @@ function Details({ change }) {
         ["Audit ID", author.auditID]
       ]
     }
-  ), change.differences?.length ? /* @__PURE__ */ h16("h3", null, "Differences") : null, /* @__PURE__ */ h16(Differences, { ...change }), undo === "asked" && /* @__PURE__ */ h16(UndoDialog, { change, onClose: (done) => setUndo(done ? "done" : "offered") }));
+  ), change.differences?.length ? /* @__PURE__ */ h21("h3", null, "Differences") : null, /* @__PURE__ */ h21(Differences, { ...change }), undo === "asked" && /* @__PURE__ */ h21(UndoDialog, { change, onClose: (done) => setUndo(done ? "done" : "offered") }));
 }
 function ObjectLinks(props) {
   const { object, type } = props.change;
   const [kind, namespace, open] = [kindId(object), object.namespace, objectKey(object)];
-  const link = (label, at) => /* @__PURE__ */ h16(
+  const link = (label, at) => /* @__PURE__ */ h21(
     "a",
     {
       class: "button",
@@ -1824,7 +2316,7 @@ function ObjectLinks(props) {
     },
     label
   );
-  return /* @__PURE__ */ h16(Fragment9, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
+  return /* @__PURE__ */ h21(Fragment13, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
 }
 
 // src/main/typescript/history/changes-view.tsx
@@ -1832,17 +2324,17 @@ var COLUMNS = [
   {
     title: "Change",
     width: "104px",
-    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h17(ChangeType, { type: change.type })
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h22(ChangeType, { type: change.type })
   },
   {
     title: "Object",
     width: "minmax(220px, 3fr)",
-    cell: ({ change, folded }) => folded ? /* @__PURE__ */ h17("span", { class: "muted" }, "\u25B8 ", countOf(folded, "heartbeat")) : /* @__PURE__ */ h17(ObjectName, { object: change.object })
+    cell: ({ change, folded }) => folded ? /* @__PURE__ */ h22("span", { class: "muted" }, "\u25B8 ", countOf(folded, "heartbeat")) : /* @__PURE__ */ h22(ObjectName, { object: change.object })
   },
   {
     title: "By",
     width: "minmax(130px, 1.5fr)",
-    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h17(Author, { change })
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h22(Author, { change })
   }
 ];
 var SUMMARY = {
@@ -1854,22 +2346,22 @@ var WANTED_MATCHES = 20;
 var MAX_SEARCH_STEPS = 25;
 function ChangesView({ route: route2, selection }) {
   const selector = changeSelector(selection, route2.noise !== "");
-  const feed = useMemo3(() => new ChangeFeed(selector, route2.at), [selector, route2.at]);
-  const stopped = useRef7(AbortSignal.abort());
+  const feed = useMemo4(() => new ChangeFeed(selector, route2.at), [selector, route2.at]);
+  const stopped = useRef6(AbortSignal.abort());
   useTask((signal) => feed.run(stopped.current = signal), [feed]);
   const { changes, loading, older, error } = useObservable(feed.state);
-  const [unfolded, setUnfolded] = useState9(/* @__PURE__ */ new Set());
-  const all = useMemo3(() => changes.map(changeRow), [changes]);
-  const matching = useMemo3(() => filtered(all, route2.filter), [all, route2.filter]);
-  const rows = useMemo3(() => foldHeartbeats(matching, unfolded), [matching, unfolded]);
+  const [unfolded, setUnfolded] = useState10(/* @__PURE__ */ new Set());
+  const all = useMemo4(() => changes.map(changeRow), [changes]);
+  const matching2 = useMemo4(() => filtered(all, route2.filter), [all, route2.filter]);
+  const rows = useMemo4(() => foldHeartbeats(matching2, unfolded), [matching2, unfolded]);
   const oldest = changes.at(-1);
   const time = {
     title: "Time",
     width: `calc(${oldest?.time ? formatTime(oldest.time).length : 16}ch + 2 * var(--cell-padding))`,
-    cell: ({ change }) => /* @__PURE__ */ h17(ChangeTime, { change })
+    cell: ({ change }) => /* @__PURE__ */ h22(ChangeTime, { change })
   };
-  const search = useMemo3(() => ({ steps: 0 }), [feed]);
-  const searching = route2.filter !== "" && matching.length < WANTED_MATCHES;
+  const search = useMemo4(() => ({ steps: 0 }), [feed]);
+  const searching = route2.filter !== "" && matching2.length < WANTED_MATCHES;
   useEffect2(() => {
     if (!searching || !older || loading || error || changes.length >= MAX_CHANGES) return;
     if (search.steps++ < MAX_SEARCH_STEPS) void feed.loadOlder(stopped.current);
@@ -1878,7 +2370,7 @@ function ChangesView({ route: route2, selection }) {
     if (oldest && changes.length >= MAX_CHANGES) navigate({ at: oldest.revision });
     else if (!loading) void feed.loadOlder(stopped.current);
   }
-  return /* @__PURE__ */ h17(Fragment10, null, /* @__PURE__ */ h17("div", { class: "split" }, /* @__PURE__ */ h17(
+  return /* @__PURE__ */ h22(Fragment14, null, /* @__PURE__ */ h22("div", { class: "split" }, /* @__PURE__ */ h22(
     Grid,
     {
       label: "Changes",
@@ -1888,19 +2380,19 @@ function ChangesView({ route: route2, selection }) {
       onOpen: ({ key, folded }) => folded ? setUnfolded(/* @__PURE__ */ new Set([...unfolded, key])) : navigate({ open: key }),
       query: [selector, route2.at, route2.filter].join(" ")
     },
-    loading || error ? /* @__PURE__ */ h17(Pending, { error }) : /* @__PURE__ */ h17(Notice, { title: changes.length > 0 ? "Nothing matches the filter" : "No changes" }, older && "Older changes have not been searched yet.")
-  ), route2.open && /* @__PURE__ */ h17(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h17(Footer, null, /* @__PURE__ */ h17("span", { role: "status" }, error ? /* @__PURE__ */ h17(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h17(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h17("span", { id: "count" }, matching.length < all.length && `${formatCount(matching.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h17("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
+    loading || error ? /* @__PURE__ */ h22(Pending, { error }) : /* @__PURE__ */ h22(Notice, { title: changes.length > 0 ? "Nothing matches the filter" : "No changes" }, older && "Older changes have not been searched yet.")
+  ), route2.open && /* @__PURE__ */ h22(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h22(Footer, null, /* @__PURE__ */ h22("span", { role: "status" }, error ? /* @__PURE__ */ h22(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h22(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h22("span", { id: "count" }, matching2.length < all.length && `${formatCount(matching2.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h22("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
 }
 
 // src/main/typescript/history/compare-view.tsx
-import { Fragment as Fragment11, h as h18 } from "preact";
-import { useMemo as useMemo4 } from "preact/hooks";
+import { Fragment as Fragment15, h as h23 } from "preact";
+import { useMemo as useMemo5 } from "preact/hooks";
 var COLUMNS2 = [
-  { title: "Change", width: "104px", cell: ({ type }) => /* @__PURE__ */ h18(ChangeType, { type }) },
+  { title: "Change", width: "104px", cell: ({ type }) => /* @__PURE__ */ h23(ChangeType, { type }) },
   {
     title: "Object",
     width: "minmax(220px, 1fr)",
-    cell: ({ object }) => /* @__PURE__ */ h18(ObjectName, { object })
+    cell: ({ object }) => /* @__PURE__ */ h23(ObjectName, { object })
   },
   { title: "Differences", width: "minmax(140px, 1fr)", cell: summary }
 ];
@@ -1910,13 +2402,13 @@ function CompareView({ route: route2, selection }) {
     query,
     (signal) => compare2(route2.from || "oldest", route2.at || "now", selection, signal)
   );
-  const all = useMemo4(() => {
+  const all = useMemo5(() => {
     const noise = ({ object }) => object.resource === "events" && !selection.kind;
     return (value?.items ?? []).filter((item) => route2.noise || !noise(item)).map(rowOf);
   }, [value, route2.noise]);
-  const rows = useMemo4(() => filtered(all, route2.filter), [all, route2.filter]);
+  const rows = useMemo5(() => filtered(all, route2.filter), [all, route2.filter]);
   const open = all.find(({ key }) => key === route2.open);
-  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18("div", { class: "split" }, /* @__PURE__ */ h18(
+  return /* @__PURE__ */ h23(Fragment15, null, /* @__PURE__ */ h23("div", { class: "split" }, /* @__PURE__ */ h23(
     Grid,
     {
       label: "Net changes",
@@ -1926,8 +2418,8 @@ function CompareView({ route: route2, selection }) {
       onOpen: ({ key }) => navigate({ open: key }),
       query: query + route2.filter
     },
-    value ? /* @__PURE__ */ h18(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h18(Pending, { error })
-  ), value && open && /* @__PURE__ */ h18(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h18("div", { class: "panel-body" }, /* @__PURE__ */ h18("div", { class: "actions" }, /* @__PURE__ */ h18(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h18("p", null, /* @__PURE__ */ h18(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h18(Differences, { ...open })))), /* @__PURE__ */ h18(Footer, null, /* @__PURE__ */ h18("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h18(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h18("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"), value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : "")));
+    value ? /* @__PURE__ */ h23(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h23(Pending, { error })
+  ), value && open && /* @__PURE__ */ h23(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h23("div", { class: "panel-body" }, /* @__PURE__ */ h23("div", { class: "actions" }, /* @__PURE__ */ h23(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h23("p", null, /* @__PURE__ */ h23(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h23(Differences, { ...open })))), /* @__PURE__ */ h23(Footer, null, /* @__PURE__ */ h23("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h23(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h23("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"), value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : "")));
 }
 function rowOf(item) {
   const key = [item.type, kindId(item.object), objectKey(item.object)].join("/");
@@ -1935,8 +2427,8 @@ function rowOf(item) {
 }
 
 // src/main/typescript/history/moment-picker.tsx
-import { h as h19 } from "preact";
-import { useEffect as useEffect3, useState as useState10 } from "preact/hooks";
+import { h as h24 } from "preact";
+import { useEffect as useEffect3, useState as useState11 } from "preact/hooks";
 var REST_MILLIS = 150;
 function MomentPicker({ label, field, value, oldest, newest }) {
   const [endName, end] = field === "at" ? ["now", newest] : ["oldest", oldest];
@@ -1945,8 +2437,8 @@ function MomentPicker({ label, field, value, oldest, newest }) {
     async (signal) => value ? getMoment(value, signal) : void 0
   );
   const moment = value ? located.value : end;
-  const [slid, setSlid] = useState10();
-  const [typed, setTyped] = useState10();
+  const [slid, setSlid] = useState11();
+  const [typed, setTyped] = useState11();
   useEffect3(() => {
     if (slid === void 0) return;
     const name = slid === end.revision ? "" : slid;
@@ -1965,7 +2457,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
   }
   const revision = slid ?? moment?.revision ?? (/^\d+$/.test(value) ? value : void 0);
   const time = moment?.time && formatTime(moment.time);
-  return /* @__PURE__ */ h19("div", { class: "picker", role: "group", "aria-label": label }, /* @__PURE__ */ h19("label", null, /* @__PURE__ */ h19("span", null, label), /* @__PURE__ */ h19(
+  return /* @__PURE__ */ h24("div", { class: "picker", role: "group", "aria-label": label }, /* @__PURE__ */ h24("label", null, /* @__PURE__ */ h24("span", null, label), /* @__PURE__ */ h24(
     "input",
     {
       value: typed ?? (value ? time ?? value : endName),
@@ -1978,7 +2470,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
         if (event.key === "Enter" && typed !== void 0) choose(event.currentTarget);
       }
     }
-  )), /* @__PURE__ */ h19("span", { class: "muted", title: "The oldest moment that is kept" }, oldest.time && formatTime(oldest.time)), /* @__PURE__ */ h19(
+  )), /* @__PURE__ */ h24("div", { class: "slider" }, /* @__PURE__ */ h24(
     "input",
     {
       type: "range",
@@ -1989,20 +2481,20 @@ function MomentPicker({ label, field, value, oldest, newest }) {
       value: revision ?? oldest.revision,
       onInput: (event) => setSlid(event.currentTarget.value)
     }
-  ), /* @__PURE__ */ h19("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h19("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
+  ), /* @__PURE__ */ h24("small", null, "History begins at ", oldest.time ? formatTime(oldest.time) : `revision ${oldest.revision}`)), /* @__PURE__ */ h24("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h24("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
 }
 
 // src/main/typescript/history/history-page.tsx
 function HistoryPage(props) {
-  if (props.discovery.hasHistory) return /* @__PURE__ */ h20(HistoryViews, { ...props });
-  return /* @__PURE__ */ h20(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h20("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h20("code", null, "24h,1GiB"), ".");
+  if (props.discovery.hasHistory) return /* @__PURE__ */ h25(HistoryViews, { ...props });
+  return /* @__PURE__ */ h25(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h25("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h25("code", null, "24h,1GiB"), ".");
 }
 function HistoryViews({ route: route2, discovery }) {
   const now = useLoaded("now", (signal) => getMoment("now", signal), { everyMillis: 2e3 });
-  if (!now.value) return /* @__PURE__ */ h20(Pending, { error: now.error });
+  if (!now.value) return /* @__PURE__ */ h25(Pending, { error: now.error });
   const range = { oldest: now.value.oldest, newest: now.value };
   const comparing = route2.view === "compare";
-  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("div", { class: "moments" }, /* @__PURE__ */ h20(Tabs, { label: "Views", route: route2, field: "view", names: ["Changes", "Objects", "Compare"] }), /* @__PURE__ */ h20("div", { class: "pickers" }, comparing && /* @__PURE__ */ h20(MomentPicker, { label: "From", field: "from", value: route2.from, ...range }), /* @__PURE__ */ h20(
+  return /* @__PURE__ */ h25(Fragment16, null, /* @__PURE__ */ h25("div", { class: "moments" }, /* @__PURE__ */ h25(Tabs, { label: "Views", route: route2, field: "view", names: ["Changes", "Objects", "Compare"] }), /* @__PURE__ */ h25("div", { class: "pickers" }, comparing && /* @__PURE__ */ h25(MomentPicker, { label: "From", field: "from", value: route2.from, ...range }), /* @__PURE__ */ h25(
     MomentPicker,
     {
       label: comparing ? "To" : "Moment",
@@ -2010,44 +2502,43 @@ function HistoryViews({ route: route2, discovery }) {
       value: route2.at,
       ...range
     }
-  ))), /* @__PURE__ */ h20(View, { route: route2, discovery }));
+  ))), /* @__PURE__ */ h25(View, { route: route2, discovery }));
 }
 function View({ route: route2, discovery }) {
   if (route2.view === "objects") {
     const id = route2.kind || DEFAULT_KIND;
-    return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h20(ObjectTable, { route: route2, discovery, id, moment: route2.at }));
+    return /* @__PURE__ */ h25(Fragment16, null, /* @__PURE__ */ h25(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h25(ObjectTable, { route: route2, discovery, id, moment: route2.at }));
   }
   const [resource = "", ...group] = route2.kind.split(".");
   const served = discovery.kinds.find(({ id }) => id === route2.kind);
   const kind = served ?? (resource ? { resource, group: group.join("."), namespaced: true } : void 0);
   const selection = { kind, namespace: route2.namespace, name: route2.name };
   const Rows = route2.view === "compare" ? CompareView : ChangesView;
-  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("div", { class: "toolbar" }, /* @__PURE__ */ h20(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h20(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h20("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h20(
+  return /* @__PURE__ */ h25(Fragment16, null, /* @__PURE__ */ h25("div", { class: "toolbar" }, /* @__PURE__ */ h25(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h25(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h25("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h25(
     FilterInput,
     {
       value: route2.filter,
       example: Rows === CompareView ? "deployment image" : "image !system:"
     }
-  ), /* @__PURE__ */ h20(
+  ), /* @__PURE__ */ h25(
     Toggle,
     {
       label: Rows === CompareView ? "Events" : "Heartbeats and events",
       route: route2,
       field: "noise"
     }
-  )), /* @__PURE__ */ h20(Rows, { route: route2, selection }));
+  )), /* @__PURE__ */ h25(Rows, { route: route2, selection }));
 }
 
 // src/main/typescript/app.tsx
-var TITLES2 = { store: "Store", cluster: "Cluster", timeline: "History" };
+var TITLES2 = { store: "Store", cluster: "Cluster", timeline: "History", keys: "Keys" };
 function App() {
   const current = useObservable(session);
-  return current ? /* @__PURE__ */ h21(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h21(SignIn, null);
+  return current ? /* @__PURE__ */ h26(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h26(SignIn, null);
 }
 function Console({ user }) {
   const current = useObservable(route);
   const online = useObservable(connected);
-  const discovery = useLoaded("discovery", discover, { everyMillis: 3e4 });
   useEffect4(() => {
     addEventListener("keydown", onShortcut);
     return () => removeEventListener("keydown", onShortcut);
@@ -2055,18 +2546,24 @@ function Console({ user }) {
   useEffect4(() => {
     document.title = `${TITLES2[current.page]} \xB7 Leme`;
   }, [current.page]);
-  const Page = { store: StorePage, cluster: ClusterPage, timeline: HistoryPage }[current.page];
-  return /* @__PURE__ */ h21(Fragment13, null, /* @__PURE__ */ h21(Masthead, { current, user }), !online && /* @__PURE__ */ h21("p", { class: "banner", role: "alert" }, "The gateway does not answer, so this page may be out of date. Trying again\u2026"), /* @__PURE__ */ h21("main", null, /* @__PURE__ */ h21("h1", { class: "unseen" }, TITLES2[current.page]), discovery.value ? /* @__PURE__ */ h21(Guarded, { route: current }, /* @__PURE__ */ h21(Page, { route: current, discovery: discovery.value })) : /* @__PURE__ */ h21(Pending, { error: discovery.error })));
+  const Page = !BARE_STORE ? GatewayPage : current.page === "keys" ? KeysPage : StorePage;
+  return /* @__PURE__ */ h26(Fragment17, null, /* @__PURE__ */ h26(Masthead, { current, user }), !online && /* @__PURE__ */ h26("p", { class: "banner", role: "alert" }, SERVER, " does not answer, so this page may be out of date. Trying again\u2026"), /* @__PURE__ */ h26("main", null, /* @__PURE__ */ h26("h1", { class: "unseen" }, TITLES2[current.page]), /* @__PURE__ */ h26(Guarded, { route: current }, /* @__PURE__ */ h26(Page, { route: current }))));
+}
+function GatewayPage(props) {
+  const { value, error } = useLoaded("discovery", discover, { everyMillis: 3e4 });
+  if (props.route.page === "store") return /* @__PURE__ */ h26(StorePage, { ...props });
+  const Page = props.route.page === "timeline" ? HistoryPage : ClusterPage;
+  return value ? /* @__PURE__ */ h26(Page, { ...props, discovery: value }) : /* @__PURE__ */ h26(Pending, { error });
 }
 function Guarded(props) {
   const [error, reset] = useErrorBoundary((thrown) => reportError(thrown));
   useEffect4(reset, [props.route]);
-  if (!error) return /* @__PURE__ */ h21(Fragment13, null, props.children);
-  return /* @__PURE__ */ h21(Notice, { title: "This page can't be shown" }, ApiError.of(error).message);
+  if (!error) return /* @__PURE__ */ h26(Fragment17, null, props.children);
+  return /* @__PURE__ */ h26(Notice, { title: "This page can't be shown" }, ApiError.of(error).message);
 }
 function Masthead({ current, user }) {
   const dark = useObservable(theme) === "dark";
-  return /* @__PURE__ */ h21("header", { class: "masthead" }, /* @__PURE__ */ h21("span", { class: "brand" }, /* @__PURE__ */ h21("img", { src: "icon.svg", alt: "", width: 22, height: 22 }), "Leme"), /* @__PURE__ */ h21("nav", { "aria-label": "Pages" }, PAGES.map((page, index) => /* @__PURE__ */ h21(
+  return /* @__PURE__ */ h26("header", { class: "masthead" }, /* @__PURE__ */ h26("span", { class: "brand" }, /* @__PURE__ */ h26("img", { src: "icon.svg", alt: "", width: 22, height: 22 }), "Leme"), /* @__PURE__ */ h26("nav", { "aria-label": "Pages" }, PAGES.map((page, index) => /* @__PURE__ */ h26(
     "a",
     {
       href: hashOfPage(page),
@@ -2074,10 +2571,11 @@ function Masthead({ current, user }) {
       "aria-keyshortcuts": String(index + 1)
     },
     TITLES2[page]
-  ))), /* @__PURE__ */ h21("span", { class: "muted user" }, user), /* @__PURE__ */ h21("button", { class: "quiet", onClick: switchTheme }, dark ? "Light theme" : "Dark theme"), /* @__PURE__ */ h21("button", { class: "quiet", onClick: () => void signOut() }, "Sign out"));
+  ))), /* @__PURE__ */ h26("span", { class: "muted user" }, user), /* @__PURE__ */ h26("button", { class: "quiet", onClick: switchTheme }, dark ? "Light theme" : "Dark theme"), /* @__PURE__ */ h26("button", { class: "quiet", onClick: () => void signOut() }, "Sign out"));
 }
 function hashOfPage(page) {
-  return hashOf({ page, kind: route.value.kind, namespace: route.value.namespace });
+  const { kind, namespace, prefix } = route.value;
+  return hashOf({ page, kind, namespace, prefix });
 }
 function onShortcut(event) {
   const within = (selector) => event.target instanceof Element && event.target.closest(selector);
@@ -2102,4 +2600,5 @@ followTheme();
 restoreSession();
 addEventListener("hashchange", () => void followAddress());
 await followAddress();
-render(/* @__PURE__ */ h22(App, null), document.body.appendChild(document.createElement("div")));
+await borrowSession();
+render(/* @__PURE__ */ h27(App, null), document.body.appendChild(document.createElement("div")));

@@ -6,16 +6,32 @@ import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.RefusedRequest;
 import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.console.StoreConsole;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.launcher.terminal.top.EndpointOptions;
 import java.net.HttpURLConnection;
+import java.util.List;
 
-/// `leme console`: a new link to the console.
+/// `leme console`: a new link to the console of a gateway, or the console of a store.
 final class ConsoleCommand extends ApiCommand {
     private static final ApiPath LINKS = new ApiPath("/console/links");
+    private static final int MAX_PORT = 65_535;
 
     ConsoleCommand(CommandLine line) {
         super(line);
+    }
+
+    /// `ETCDCTL_ENDPOINTS` alone selects no store, because a script that expects a link would hang.
+    @Override
+    void connectAndRun(Terminal terminal) throws InterruptedException {
+        var endpoints = new EndpointOptions(line);
+        if ((endpoints.isGiven() || line.isGiven("--port"))
+                && endpoints.selectsStore(terminal, List.of(), List.of("--port"))) {
+            StoreConsole.run(line, line.number("--port", 0, MAX_PORT), terminal);
+        } else {
+            super.connectAndRun(terminal);
+        }
     }
 
     @Override

@@ -47,7 +47,14 @@ final class ConsoleFiles implements Handler {
     /// Only files that exist are kept, which bounds it.
     private final Map<String, StaticFile> files = new ConcurrentHashMap<>();
 
+    private final String backend;
+
     private record StaticFile(ETagDocument document, String policy) {}
+
+    /// @param backend `gateway` or `store`, from which the page knows its views
+    ConsoleFiles(String backend) {
+        this.backend = backend;
+    }
 
     @Override
     public Reply handle(Exchange exchange) {
@@ -79,6 +86,12 @@ final class ConsoleFiles implements Handler {
                 return null;
             }
             byte[] body = content.readAllBytes();
+            if (name.equals(INDEX)) {
+                body =
+                        new String(body, StandardCharsets.UTF_8)
+                                .replace("<body>", "<body data-backend=\"" + backend + "\">")
+                                .getBytes(StandardCharsets.UTF_8);
+            }
             String type = Objects.requireNonNull(TYPES.get(known.group("extension")));
             String inline = name.equals(INDEX) ? importMapSource(body) : "";
             return new StaticFile(new ETagDocument(type, body), POLICY + inline);

@@ -34,9 +34,14 @@ public final class WebConsole {
     private static final Logger LOG = LoggerFactory.getLogger(WebConsole.class);
 
     private final ConsoleTokens tokens;
-    private final Handler files = new ConsoleFiles();
+    private final Handler files;
 
     public WebConsole(InstantSource clock) {
+        this(clock, new ConsoleFiles("gateway"));
+    }
+
+    WebConsole(InstantSource clock, ConsoleFiles files) {
+        this.files = files;
         this.tokens = new ConsoleTokens(clock, new SecureRandom());
     }
 
@@ -58,7 +63,7 @@ public final class WebConsole {
         return exchange -> {
             String path = exchange.request().path();
             return switch (path) {
-                case "/console" -> Reply.text(FOUND, "").with("location", ROOT);
+                case "/console" -> redirect();
                 case SESSIONS -> sessions.handle(exchange);
                 case LINKS -> chain.handle(exchange);
                 default -> (path.startsWith(ROOT) ? files : chain).handle(exchange);
@@ -66,10 +71,24 @@ public final class WebConsole {
         };
     }
 
+    static Reply redirect() {
+        return Reply.text(FOUND, "").with("location", ROOT);
+    }
+
     /// Adds the links to the routes at the end of the handler chain.
     public Handler beside(Handler routes) {
         return exchange ->
-                exchange.info().path().equals(LINKS) ? link(exchange) : routes.handle(exchange);
+                exchange.info().path().equals(LINKS)
+                        ? link(exchange)
+                        : sandboxed(routes.handle(exchange), exchange);
+    }
+
+    /// Tabs pass their session on within their origin, so a page of a pod or of an aggregated
+    /// server must not have that origin. A browser that navigates to one sends no bearer token.
+    private static Reply sandboxed(Reply reply, Exchange exchange) {
+        return exchange.isRelayed() && exchange.request().credentials().bearerToken().isEmpty()
+                ? reply.with("content-security-policy", "sandbox allow-scripts allow-forms")
+                : reply;
     }
 
     private Reply link(Exchange exchange) {
