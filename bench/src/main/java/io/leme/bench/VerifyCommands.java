@@ -8,9 +8,11 @@ import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.gateway.GatewayFaultKind;
 import io.leme.bench.verify.gateway.GatewayRound;
 import io.leme.bench.verify.store.StoreRound;
+import io.leme.bench.verify.store.SwitchRound;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -29,12 +31,24 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
                     FaultKind.ONE_SIDED_CUT,
                     FaultKind.LEADER_MOVE);
 
+    /// A follower would need new flags after each of these at its source.
+    private static final Set<FaultKind> REPLACEMENTS =
+            EnumSet.of(
+                    FaultKind.BIT_FLIP_IN_LOG,
+                    FaultKind.BIT_FLIP_IN_STATE,
+                    FaultKind.MEMBER_CHANGE);
+
+    private static final Duration UNLIMITED = Duration.ofDays(365);
+
     int store() throws IOException, InterruptedException {
         List<Integer> sizes = line.list("--members", Integer::valueOf);
         if (sizes.isEmpty() || !CLUSTER_SIZES.containsAll(sizes)) {
             throw new IllegalArgumentException("--members must be 1, 3, 5 or 7");
         }
         StoreUnderTest store = storeUnderTest();
+        if (hasSwitches()) {
+            return switches(store, line.isGiven("--members") ? sizes : List.of(1, 3));
+        }
         return run(
                 new StoreRound(
                         store,
@@ -44,6 +58,33 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
                         line.seconds("--bound"),
                         line.isOn("--every-kind")),
                 store.program().title());
+    }
+
+    private boolean hasSwitches() {
+        return line.declares("--switches") && line.isGiven("--switches");
+    }
+
+    private int switches(StoreUnderTest first, List<Integer> sizes)
+            throws IOException, InterruptedException {
+        line.exclude("--switches", "--earlier", "--every-kind");
+        int switches = line.number("--switches", 1, 1_000_000);
+        StoreUnderTest leme = StoreUnderTest.leme(javaOptions(), line.all("--flag"));
+        Set<FaultKind> kinds = possibleKinds(leme);
+        if (kinds.removeAll(REPLACEMENTS) && line.isGiven("--faults")) {
+            line.problem("--switches excludes the faults " + REPLACEMENTS);
+        }
+        var settings =
+                new SwitchRound.Settings(
+                        first,
+                        leme,
+                        ServerProgram.lemePromoteCommand(javaOptions()),
+                        sizes,
+                        kinds,
+                        line.number("--rate"),
+                        line.seconds("--bound"));
+        return run(
+                new SwitchRound(settings, switches, System.err::println),
+                "switches that begin at " + first.program().title());
     }
 
     int gateway() throws IOException, InterruptedException {
@@ -108,12 +149,15 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
         var plan =
                 new FaultCampaign.CampaignPlan(
                         seed,
-                        line.seconds("--duration"),
+                        hasSwitches() && !line.isGiven("--duration")
+                                ? UNLIMITED
+                                : line.seconds("--duration"),
                         line.seconds("--round"),
                         tempDirectory(),
                         outputDirectory());
         CampaignReport report =
                 new FaultCampaign(round, plan, System.err::println).run(subject + "; " + machine());
+        round.totals().ifPresent(System.out::println);
         System.out.println(report.faultSummary());
         System.out.println(report.verdict());
         System.out.println("Report: " + outputDirectory().resolve("verify.html"));

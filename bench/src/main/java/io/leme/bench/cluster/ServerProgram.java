@@ -62,6 +62,11 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
         return lemeCommand(List.of("snapshot"), "io.leme.store.SnapshotMain", javaOptions);
     }
 
+    /// The command `leme promote`.
+    public static List<String> lemePromoteCommand(List<String> javaOptions) {
+        return lemeCommand(List.of("promote"), "io.leme.store.PromoteMain", javaOptions);
+    }
+
     /// The command, with a directory to which RocksDB for Java extracts its library, because a
     /// killed process does not delete that file.
     public List<String> commandWithLibrariesIn(Path directory) throws IOException {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Runs rounds with consecutive seeds, until its time is over or a round has found a violation.
@@ -23,6 +24,16 @@ public record FaultCampaign(Round round, CampaignPlan plan, Consumer<String> pro
         /// @return a report for each cluster that was started
         List<RoundReport> run(long seed, Duration duration, Path directory)
                 throws IOException, InterruptedException;
+
+        /// Whether the campaign ends although it has time left.
+        default boolean isFinished() {
+            return false;
+        }
+
+        /// What the rounds so far have counted besides their reports.
+        default Optional<String> totals() {
+            return Optional.empty();
+        }
     }
 
     /// @param duration of the faults of all rounds together
@@ -38,7 +49,9 @@ public record FaultCampaign(Round round, CampaignPlan plan, Consumer<String> pro
         var reports = new ArrayList<RoundReport>();
         var report = new CampaignReport(conditions, reports);
         Duration left = plan.duration();
-        for (long seed = plan.seed(); left.isPositive() && report.passed(); seed++) {
+        for (long seed = plan.seed();
+                left.isPositive() && report.passed() && !round.isFinished();
+                seed++) {
             Duration duration = Collections.min(List.of(left, plan.roundDuration()));
             left = left.minus(duration);
             progress.accept("seed %d: faults for %d s".formatted(seed, duration.toSeconds()));

@@ -41,7 +41,13 @@ public final class FaultyCluster implements AutoCloseable {
     /// Each logs to `NAME.log` in the directory.
     public static FaultyCluster start(FaultyClusterSettings settings, Path directory)
             throws IOException, InterruptedException {
-        return new FaultyCluster(settings, directory, "m").found(Optional.empty());
+        return start(settings, directory, "m");
+    }
+
+    /// @param prefix of the members' names
+    public static FaultyCluster start(FaultyClusterSettings settings, Path directory, String prefix)
+            throws IOException, InterruptedException {
+        return new FaultyCluster(settings, directory, prefix).found(Optional.empty());
     }
 
     /// Restores the members `r1`, `r2` and so on from a snapshot, and starts them as [#start] does.

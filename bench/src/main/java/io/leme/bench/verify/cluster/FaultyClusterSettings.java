@@ -22,6 +22,11 @@ public record FaultyClusterSettings(
         return new FaultyClusterSettings(store, size, Duration.ofSeconds(1), 10_000, false, false);
     }
 
+    public FaultyClusterSettings with(StoreUnderTest other) {
+        return new FaultyClusterSettings(
+                other, size, electionTimeout, snapshotCount, diskImages, fakeClocks);
+    }
+
     List<String> flags() {
         var flags = new ArrayList<String>();
         flags.add("--election-timeout=" + electionTimeout.toMillis());

@@ -16,6 +16,7 @@ import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.SnapshotRequest;
 import io.leme.wire.rpc.SnapshotResponse;
 import io.leme.wire.rpc.StatusRequest;
+import io.leme.wire.rpc.StatusResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -61,13 +62,15 @@ public record MemberCalls(FaultyMember member) {
     }
 
     public boolean leads() {
+        return status().filter(own -> own.getLeader() == member.id()).isPresent();
+    }
+
+    public Optional<StatusResponse> status() {
         return call(
                         MaintenanceGrpc.getStatusMethod(),
                         StatusRequest.getDefaultInstance(),
                         STATUS_DEADLINE)
-                .value()
-                .filter(status -> status.getLeader() == member.id())
-                .isPresent();
+                .value();
     }
 
     /// Ends the alarms of a full disk, as an operator does after freeing it.

@@ -80,4 +80,9 @@ public record StoreUnderTest(
                 Optional.of(earlierRelease),
                 flags);
     }
+
+    /// The same store, whose program has one more flag.
+    public StoreUnderTest with(String flag) {
+        return new StoreUnderTest(product, program.with(flag), snapshotCommand, earlier, flags);
+    }
 }

@@ -81,7 +81,7 @@ record NetworkFaults(FaultyCluster cluster, Victims victims) {
         return cut(some + " from " + others, bothWays(some, others));
     }
 
-    private static Optional<Fault> cut(String target, List<Link> links) {
+    static Optional<Fault> cut(String target, List<Link> links) {
         links.forEach(Link::cut);
         return Optional.of(Fault.of(target, () -> links.forEach(Link::heal)));
     }

@@ -41,7 +41,7 @@ final class CommitRecorder {
         try (var stream = new MemberWatchStream(member)) {
             stream.send(WatchRequest.newBuilder().setCreateRequest(all));
             for (var next = stream.receive(QUIET);
-                    next.isPresent() && !broken;
+                    next.isPresent() && !broken && caller.mayUse(member);
                     next = stream.receive(QUIET)) {
                 add(next.get(), member);
             }

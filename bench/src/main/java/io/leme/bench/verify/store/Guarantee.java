@@ -11,6 +11,7 @@ enum Guarantee {
     LOCKS,
     EQUAL_MEMBERS,
     SNAPSHOTS,
+    PROMOTION,
     LIVENESS;
 
     GuaranteeViolation broken(long nanos, String text) {

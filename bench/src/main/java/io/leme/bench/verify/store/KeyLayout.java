@@ -18,6 +18,9 @@ final class KeyLayout {
     /// Written by the holder of the lock.
     static final String GUARDED = "guarded";
 
+    /// Written at the source while the other clients use its follower.
+    static final String DIRECT = "direct";
+
     private KeyLayout() {}
 
     static ByteString bytes(String key) {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 
 /// A Watch call to one member, read by blocking.
 final class MemberWatchStream implements AutoCloseable {
-    private static final long WRITE_MILLIS = 300;
+    private static final Duration WRITE_TIMEOUT = Duration.ofMillis(300);
     private static final Duration END_TIMEOUT = Duration.ofSeconds(1);
 
     private final BlockingClientCall<WatchRequest, WatchResponse> call;
@@ -28,8 +28,13 @@ final class MemberWatchStream implements AutoCloseable {
     }
 
     void send(WatchRequest.Builder request) throws StatusException, InterruptedException {
+        send(request, WRITE_TIMEOUT);
+    }
+
+    void send(WatchRequest.Builder request, Duration longest)
+            throws StatusException, InterruptedException {
         try {
-            var _ = call.write(request.build(), WRITE_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = call.write(request.build(), longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException unconnected) {
             throw Status.DEADLINE_EXCEEDED.asException();
         }

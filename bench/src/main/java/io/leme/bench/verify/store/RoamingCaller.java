@@ -2,7 +2,6 @@ package io.leme.bench.verify.store;
 
 import io.grpc.MethodDescriptor;
 import io.leme.bench.verify.cluster.CallOutcome;
-import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.wire.rpc.KVGrpc;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Sends the calls of one client. It switches to a random member after a failure and from time to
@@ -25,25 +25,34 @@ final class RoamingCaller {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
     private static final int MEAN_CALLS_AT_ONE_MEMBER = 40;
 
-    private final FaultyCluster cluster;
+    private final Supplier<List<FaultyMember>> members;
     private final Recording recording;
     private final RandomGenerator random;
     private FaultyMember member;
 
-    RoamingCaller(FaultyCluster cluster, Recording recording, RandomGenerator random) {
-        this.cluster = cluster;
+    RoamingCaller(
+            Supplier<List<FaultyMember>> members, Recording recording, RandomGenerator random) {
+        this.members = members;
         this.recording = recording;
         this.random = random;
         this.member = anyMember();
     }
 
     FaultyMember anyMember() {
-        List<FaultyMember> members = cluster.members();
-        return members.get(random.nextInt(members.size()));
+        List<FaultyMember> all = members.get();
+        return all.get(random.nextInt(all.size()));
+    }
+
+    /// False for a member of a cluster from which the clients have moved away.
+    boolean mayUse(FaultyMember candidate) {
+        return members.get().contains(candidate);
     }
 
     <Q, R> Call<Q, R> call(MethodDescriptor<Q, R> method, Q request) {
         long invoked = System.nanoTime();
+        if (!mayUse(member)) {
+            member = anyMember();
+        }
         CallOutcome<R> outcome = new MemberCalls(member).call(method, request, DEADLINE);
         var call = new Call<>(member.name(), invoked, System.nanoTime(), request, outcome);
         recording.latencies().add(invoked, call.returned(), outcome.isAnswered());

@@ -1,6 +1,7 @@
 package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.cluster.CallOutcome;
 import io.leme.bench.verify.cluster.FaultyCluster;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /// A round on a store. If snapshots are among the faults, its last quarter runs on a cluster that
@@ -105,7 +107,7 @@ public record StoreRound(
             Path directory,
             Optional<ClusterRun> origin)
             throws IOException, InterruptedException {
-        var recording = new Recording(readAll(cluster));
+        var recording = new Recording(readAll(cluster, bound));
         var faults = new StoreFaults(cluster, directory);
         var schedule =
                 new FaultSchedule(
@@ -114,34 +116,49 @@ public record StoreRound(
                         bound,
                         random.split(),
                         recording);
-        try (var traffic = new Traffic(cluster, recording, rate, random.split())) {
+        try (var traffic = new Traffic(cluster::members, recording, rate, random.split())) {
             boolean served = schedule.run(duration, everyKind && origin.isEmpty());
             traffic.stop();
             if (served) {
                 new FinalStateCheck(cluster, recording, bound).run().ifPresent(recording::add);
             }
         }
-        History history = recording.history();
-
-        // A cluster that has stopped serving may have left the last revisions unrecorded.
-        if (!recording.hasViolations() || recording.isComplete()) {
-            HistoryChecks.violations(history).forEach(recording::add);
-        }
-        origin.flatMap(run ->
-                        HistoryChecks.restoreViolation(
-                                run.history(),
-                                run.snapshot().orElseThrow().leastRevision(),
-                                history.base()))
-                .ifPresent(recording::add);
-        if (recording.hasViolations()) {
-            history.write(directory.resolve("history.log"), recording.latencies().startNanos());
-        }
+        History history =
+                check(
+                        recording,
+                        base ->
+                                origin.flatMap(run ->
+                                        HistoryChecks.restoreViolation(
+                                                run.history(),
+                                                run.snapshot().orElseThrow().leastRevision(),
+                                                base)),
+                        directory);
         String title = describe(cluster.settings()) + (origin.isPresent() ? ", restored" : "");
         var report = recording.report(seed, title, () -> StoreAnomaly.injectAll(history, random));
         return new ClusterRun(report, history, faults.snapshot());
     }
 
-    private RangeResponse readAll(FaultyCluster cluster) throws IOException {
+    /// Records the violations of the history, and writes it to the directory if there are any.
+    ///
+    /// @param baseCheck of the keys with which the history begins
+    static History check(
+            Recording recording,
+            Function<RangeResponse, Optional<GuaranteeViolation>> baseCheck,
+            Path directory)
+            throws IOException {
+        History history = recording.history();
+        // A cluster that has stopped serving may have left the last revisions unrecorded.
+        if (!recording.hasViolations() || recording.isComplete()) {
+            HistoryChecks.violations(history).forEach(recording::add);
+        }
+        baseCheck.apply(history.base()).ifPresent(recording::add);
+        if (recording.hasViolations()) {
+            history.write(directory.resolve("history.log"), recording.latencies().startNanos());
+        }
+        return history;
+    }
+
+    static RangeResponse readAll(FaultyCluster cluster, Duration bound) throws IOException {
         CallOutcome<RangeResponse> outcome =
                 new MemberCalls(cluster.members().getFirst())
                         .call(KVGrpc.getRangeMethod(), KeyLayout.everything().build(), bound);

@@ -1,13 +1,15 @@
 package io.leme.bench.verify.store;
 
+import com.google.protobuf.ByteString;
 import io.leme.bench.verify.ClientThreads;
-import io.leme.bench.verify.cluster.FaultyCluster;
+import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -21,10 +23,11 @@ final class Traffic implements AutoCloseable {
     private static final int LEASE_CLIENTS = 6;
     private static final int LOCK_CLIENTS = 3;
     private static final int WATCH_CLIENTS = 4;
+    private static final int DIRECT_CLIENTS = 4;
     private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_REVISIONS_KEPT = 1500;
 
-    private final FaultyCluster cluster;
+    private final Supplier<List<FaultyMember>> members;
     private final Recording recording;
     private final SplittableRandom seeds;
     private final ClientThreads clients;
@@ -33,8 +36,12 @@ final class Traffic implements AutoCloseable {
     /// Starts the clients.
     ///
     /// @param rate the most requests for keys in a second
-    Traffic(FaultyCluster cluster, Recording recording, int rate, SplittableRandom seeds) {
-        this.cluster = cluster;
+    Traffic(
+            Supplier<List<FaultyMember>> members,
+            Recording recording,
+            int rate,
+            SplittableRandom seeds) {
+        this.members = members;
         this.recording = recording;
         this.seeds = seeds;
         this.clients = new ClientThreads(recording);
@@ -49,6 +56,31 @@ final class Traffic implements AutoCloseable {
                         new WatchClient(caller(), recording, seeds.split(), clients::isStopped)
                                 ::watchOnOneStream);
         start(1, this::compactionClient);
+    }
+
+    /// Adds clients that have stayed at the source. They only write, because a fenced source serves
+    /// stale reads.
+    void writeDirectly(Supplier<List<FaultyMember>> source) {
+        for (int i = 0; i < DIRECT_CLIENTS; i++) {
+            var caller = new RoamingCaller(source, recording, seeds.split());
+            clients.repeat(() -> {
+                var _ = caller.send(directWrite(recording));
+                caller.pause(KV_PAUSE);
+            });
+        }
+    }
+
+    /// Begins with a read, so that [Recording#servedSince] does not take it for service by the
+    /// follower.
+    static TxnRequest directWrite(Recording recording) {
+        ByteString key = KeyLayout.bytes(KeyLayout.DIRECT);
+        var txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().getRequestRangeBuilder().setKey(key);
+        txn.addSuccessBuilder()
+                .getRequestPutBuilder()
+                .setKey(key)
+                .setValue(KeyLayout.bytes(recording.uniqueValue()));
+        return txn.build();
     }
 
     private ClientThreads.Step kvClient() {
@@ -88,7 +120,7 @@ final class Traffic implements AutoCloseable {
     }
 
     private RoamingCaller caller() {
-        return new RoamingCaller(cluster, recording, seeds.split());
+        return new RoamingCaller(members, recording, seeds.split());
     }
 
     private void start(int count, Supplier<ClientThreads.Step> client) {

@@ -223,6 +223,10 @@ public final class BenchCommands {
             Runs random clients on local clusters under random, overlapping faults. Checks
             linearizability, watches, leases, locks, snapshots, member hashes and liveness.
             $ leme bench verify --duration 10m --faults kill,partition
+            $ leme bench verify --switches 200 --rate 100 --etcd ./etcd
+            * --switches N  Promote a follower N times, with faults and kills of `leme promote`.
+                Then --etcd is the first source of each round, --members defaults to 1,3,
+                and --duration to no limit.
             * --etcd PROGRAM  Test this etcd binary instead of Leme.
             --earlier PROGRAM  Mix in members of an earlier release, given by its `leme` script.
             * --members LIST = 3,5,1  Cluster sizes, which the rounds use in turn.

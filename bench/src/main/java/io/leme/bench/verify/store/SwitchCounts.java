@@ -1,0 +1,72 @@
+package io.leme.bench.verify.store;
+
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What has happened in the switches of a round or of a campaign.
+final class SwitchCounts {
+    final Map<PromoteProcess.Stage, Integer> kills = new EnumMap<>(PromoteProcess.Stage.class);
+    final Map<PromoteProcess.Stage, Integer> faults = new EnumMap<>(PromoteProcess.Stage.class);
+    int switches;
+    int aborts;
+    int lateAborts;
+    int failedCommands;
+    private int withoutFault;
+    private int failedWrites;
+    private long longestWriteNanos;
+
+    void addWithoutFault(List<Call<TxnRequest, TxnResponse>> writes) {
+        withoutFault++;
+        for (Call<?, ?> write : writes) {
+            longestWriteNanos = Math.max(longestWriteNanos, write.returned() - write.invoked());
+            if (!write.outcome().isAnswered() && !write.outcome().failedWith("lease not found")) {
+                failedWrites++;
+            }
+        }
+    }
+
+    void add(SwitchCounts other) {
+        other.kills.forEach((stage, count) -> kills.merge(stage, count, Integer::sum));
+        other.faults.forEach((stage, count) -> faults.merge(stage, count, Integer::sum));
+        switches += other.switches;
+        aborts += other.aborts;
+        lateAborts += other.lateAborts;
+        failedCommands += other.failedCommands;
+        withoutFault += other.withoutFault;
+        failedWrites += other.failedWrites;
+        longestWriteNanos = Math.max(longestWriteNanos, other.longestWriteNanos);
+    }
+
+    @Override
+    public String toString() {
+        return """
+        %d switches, %d aborts, %d aborts too late, %d failed commands
+          command killed at: %s
+          faults begun at: %s
+          %d switches without a fault: longest write %d ms, %d writes failed\
+        """
+                .formatted(
+                        switches,
+                        aborts,
+                        lateAborts,
+                        failedCommands,
+                        text(kills),
+                        text(faults),
+                        withoutFault,
+                        longestWriteNanos / 1_000_000,
+                        failedWrites);
+    }
+
+    private static String text(Map<PromoteProcess.Stage, Integer> counts) {
+        return Stream.of(PromoteProcess.Stage.values())
+                .map(stage ->
+                        stage.name().toLowerCase(Locale.ROOT) + " " + counts.getOrDefault(stage, 0))
+                .collect(Collectors.joining(", "));
+    }
+}
