@@ -43,6 +43,7 @@ public final class BenchMain {
             case "bench compare" -> new CompareCommand(line).run();
             case "bench cost" -> new StoreBenchmarks(line).cost();
             case "bench archive" -> new StoreBenchmarks(line).archive();
+            case "bench follow" -> new StoreBenchmarks(line).follow();
             case "bench gateway" -> new GatewayCommand(line).run();
             case "bench train-gateway" -> new GatewayCommand(line).train();
             case "bench cluster" -> new ClusterCommand(line).run();

@@ -5,6 +5,7 @@ import io.leme.bench.cluster.DataDirectory;
 import io.leme.bench.cluster.ProcFiles;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.cost.CostRun;
+import io.leme.bench.follow.FollowRun;
 import io.leme.bench.load.Pace;
 import io.leme.bench.report.Spread;
 import io.leme.bench.report.TextTable;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// The commands that start a store of three members and measure one aspect of it.
+/// The commands that start a store and measure one aspect of it.
 record StoreBenchmarks(CommandLine line) implements BenchCommand {
     private static final int MEMBERS = 3;
     private static final int MAX_IN_FLIGHT = 1000;
@@ -69,6 +70,29 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
                     result.lagMillis(99),
                     result.lagMillis(100));
             return result.puts().failures() == 0 ? 0 : 1;
+        }
+    }
+
+    int follow() throws IOException, InterruptedException {
+        var plan =
+                new FollowRun.Plan(
+                        ServerProgram.etcd("etcd", line.text("--etcd")),
+                        ServerProgram.leme(javaOptions()),
+                        line.number("--members", 1, 5),
+                        line.period("--round-trip"),
+                        new Pace.OpenLoop(line.number("--rate"), MAX_IN_FLIGHT),
+                        line.number("--value-bytes", 1, MAX_VALUE_BYTES),
+                        phases(),
+                        line.number("--fill-mib", 0, 65_536),
+                        line.period("--compaction-interval"),
+                        line.count("--delete-keys"));
+        String source = plan.source().title();
+        if (!source.matches("etcd 3\\.[5-7]\\..*")) {
+            line.problem("--etcd", "is not an etcd of version 3.5 to 3.7");
+        }
+        System.out.println(source + "; " + machine());
+        try (var data = DataDirectory.create(tempDirectory())) {
+            return FollowRun.run(plan, data.path(), System.out::println) ? 0 : 1;
         }
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /// Creates the loads of KV requests.
@@ -22,10 +24,16 @@ public final class Loads {
 
     /// Puts random keys.
     public static Load put(Connections connections, KeyGenerator keys) {
+        return put(connections, keys, _ -> {});
+    }
+
+    public static Load put(
+            Connections connections, KeyGenerator keys, Consumer<PutResponse> reader) {
         return GrpcLoad.of(
                 connections,
                 KVGrpc.getPutMethod(),
-                sequence -> putRequest(keys.key(sequence), keys.value(sequence)));
+                sequence -> putRequest(keys.key(sequence), keys.value(sequence)),
+                reader);
     }
 
     /// Puts every key once: request number n puts the keys n * 100 to n * 100 + 99, in one

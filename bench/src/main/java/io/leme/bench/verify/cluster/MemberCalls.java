@@ -75,6 +75,10 @@ public record MemberCalls(FaultyMember member) {
 
     /// Ends the alarms of a full disk, as an operator does after freeing it.
     public void disarmSpaceAlarms() {
+        disarm(AlarmType.NOSPACE);
+    }
+
+    public void disarm(AlarmType type) {
         var listed = call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance());
         for (AlarmMember alarm :
                 listed.value().map(AlarmResponse::getAlarmsList).orElse(List.of())) {
@@ -82,7 +86,7 @@ public record MemberCalls(FaultyMember member) {
                     AlarmRequest.newBuilder()
                             .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                             .setMemberID(alarm.getMemberID())
-                            .setAlarm(AlarmType.NOSPACE);
+                            .setAlarm(type);
             var _ = call(MaintenanceGrpc.getAlarmMethod(), disarm.build());
         }
     }

@@ -89,6 +89,25 @@ public final class BenchCommands {
             --warm-up DURATION = 20s  Unmeasured load before the measurement.
             """;
 
+    private static final String FOLLOW =
+            """
+            Sends puts at a fixed rate to an etcd: alone, with one watcher, and with a follower
+            instead. Reports etcd's CPU time, the follower's time to catch up, and the lag from
+            the acknowledgement of a put to its event.
+            $ leme bench follow --etcd ./etcd --round-trip 40ms
+            --etcd PROGRAM = etcd  The source, of version 3.5 to 3.7.
+            --members N = 1  Members of each cluster.
+            --round-trip DURATION = 0s  Round trip from the watcher or the follower to the source.
+            --rate N = 1000  Puts per second.
+            --value-bytes N = 1000  Size of a value.
+            --duration DURATION = 60s  Length of each measurement.
+            --warm-up DURATION = 30s  Unmeasured load before each measurement.
+            --fill-mib N = 0  Write this many MiB of values to the source first.
+            --compaction-interval DURATION = 0s  Compact the source while the follower catches
+                up, first after at most 10 s; 0 is never.
+            --delete-keys N = 0  At the end, delete this many keys in one revision.
+            """;
+
     private static final String GATEWAY =
             """
             Scenarios with small JSON objects: create, memory, get, update, lease, list,
@@ -306,6 +325,8 @@ public final class BenchCommands {
                             "bench cost", "Count the resources used per put", COST + SERVERS),
                     new CommandSpec(
                             "bench archive", "Measure the archive's lag", ARCHIVE + TEMP_DIR),
+                    new CommandSpec(
+                            "bench follow", "Measure the lag of a follower", FOLLOW + SERVERS),
                     new CommandSpec(
                             "bench gateway", "Measure the Kubernetes API", GATEWAY + SERVERS),
                     new CommandSpec("bench cluster", "Simulate a large cluster", CLUSTER + SERVERS),

@@ -1,0 +1,5 @@
+/// `leme bench follow`: measures the lag of a follower, and what it costs its source.
+@NullMarked
+package io.leme.bench.follow;
+
+import org.jspecify.annotations.NullMarked;
