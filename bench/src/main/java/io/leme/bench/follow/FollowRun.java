@@ -209,7 +209,8 @@ public final class FollowRun {
             timer.shutdown();
             await("the hashes", HASH_INTERVAL, () -> compareHashes(follower));
             print(
-                    "catch-up with %,d MiB and %d compactions: linearizable reads after %.1f s, equal hashes after %.1f s",
+                    "catch-up with %,d MiB and %d compactions: linearizable reads after %.1f s,"
+                            + " equal hashes after %.1f s",
                     bytes >> 20, compactions.get(), serving, secondsSince(start));
             report(load.stop());
             return follower;
@@ -248,7 +249,8 @@ public final class FollowRun {
             double acknowledged = secondsSince(start);
             await("the deletion", Polling.FAST, () -> events.isComplete(2L * deleted.count()));
             print(
-                    "deletion of %,d keys: acknowledged after %.2f s, all events at the follower after %.2f s",
+                    "deletion of %,d keys: acknowledged after %.2f s,"
+                            + " all events at the follower after %.2f s",
                     count, acknowledged, secondsSince(start));
         }
     }

@@ -40,11 +40,16 @@ final class SwitchFaults {
     private final RandomGenerator random;
     private final List<Planned> planned = new ArrayList<>();
     private final List<Begun> active = new ArrayList<>();
-    private final List<Stage> begun = new ArrayList<>();
+    private final List<Begun> begun = new ArrayList<>();
 
     private record Planned(Stage stage, FaultType type) {}
 
-    private record Begun(String kind, Fault fault, long nanos) {}
+    record Begun(String kind, Stage stage, Fault fault, long nanos) {
+        @Override
+        public String toString() {
+            return kind + " of " + fault.target() + " at " + stage;
+        }
+    }
 
     SwitchFaults(
             ClusterPair pair,
@@ -93,8 +98,13 @@ final class SwitchFaults {
                         .injector()
                         .begin(random)
                         .ifPresent(fault -> {
-                            active.add(new Begun(next.type.name(), fault.lasting(least), nanos));
-                            begun.add(next.stage);
+                            active.add(
+                                    new Begun(
+                                            next.type.name(),
+                                            next.stage,
+                                            fault.lasting(least),
+                                            nanos));
+                            begun.add(active.getLast());
                         });
             }
         }
@@ -116,8 +126,8 @@ final class SwitchFaults {
         return !active.isEmpty();
     }
 
-    /// The stage of each fault so far.
-    List<Stage> begun() {
+    /// With those that have ended.
+    List<Begun> begun() {
         return List.copyOf(begun);
     }
 }

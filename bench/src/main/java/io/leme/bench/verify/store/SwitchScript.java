@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 /// One switch, as an operator makes it: moves the clients to the follower, and runs `leme promote`
 /// until it is promoted. After a violation no wait blocks, so that the round ends.
 final class SwitchScript {
-    private static final Duration STAGE_INTERVAL = Duration.ofMillis(2);
+
     private static final int MAX_COMMANDS = 12;
+    private static final int SWITCHES_FOR_ONE_KILL = 3;
 
     private final SwitchRound.Settings settings;
     private final ClusterPair pair;
@@ -50,9 +51,11 @@ final class SwitchScript {
         this.logs = logs;
         this.random = random;
         this.faults = new SwitchFaults(pair, settings.kinds(), recording, random.split());
+        List<Stage> stages = List.of(Stage.values());
         this.kill =
-                Optional.of(Stage.values()[random.nextInt(Stage.values().length)])
-                        .filter(_ -> random.nextBoolean());
+                random.nextInt(SWITCHES_FOR_ONE_KILL) == 0
+                        ? Optional.of(stages.get(random.nextInt(stages.size())))
+                        : Optional.empty();
     }
 
     void run() throws IOException, InterruptedException {
@@ -86,7 +89,10 @@ final class SwitchScript {
     /// A command that was killed is repeated or aborted at once, while the faults last.
     private void attempt() throws IOException, InterruptedException {
         PromoteProcess last = execute("--yes");
-        boolean aborts = (killed || !last.hasSucceeded()) && random.nextBoolean();
+        if (recording.hasViolations()) {
+            return;
+        }
+        boolean aborts = !last.hasSucceeded() && random.nextBoolean();
         if (killed && !aborts) {
             last = execute("--yes");
         } else if (aborts) {
@@ -115,7 +121,7 @@ final class SwitchScript {
                 PromoteProcess.start(settings.promoteCommand(), flag, pair, log, random)) {
             await(
                     "leme promote does not end",
-                    STAGE_INTERVAL,
+                    Polling.FAST,
                     () -> {
                         faults.beginDue(command);
                         killed =
@@ -202,7 +208,7 @@ final class SwitchScript {
     }
 
     private void count(long from) {
-        faults.begun().forEach(stage -> counts.faults.merge(stage, 1, Integer::sum));
+        faults.begun().forEach(fault -> counts.faults.merge(fault.stage(), 1, Integer::sum));
         if (recording.hasViolations()) {
             return;
         }
@@ -251,7 +257,9 @@ final class SwitchScript {
         if (!recording.hasViolations()) {
             recording.add(
                     guarantee.broken(
-                            System.nanoTime(), "switch " + (counts.switches + 1) + ": " + text));
+                            System.nanoTime(),
+                            "switch %d, with the faults %s: %s"
+                                    .formatted(counts.switches + 1, faults.begun(), text)));
         }
     }
 }

@@ -23,7 +23,12 @@ final class Traffic implements AutoCloseable {
     private static final int LEASE_CLIENTS = 6;
     private static final int LOCK_CLIENTS = 3;
     private static final int WATCH_CLIENTS = 4;
-    private static final int DIRECT_CLIENTS = 4;
+    private static final int DIRECT_CLIENTS = 2;
+
+    /// Below this rate there are fewer clients of leases, locks and watches, which would otherwise
+    /// be most of the load.
+    private static final int RATE_OF_ALL_CLIENTS = 300;
+
     private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_REVISIONS_KEPT = 1500;
 
@@ -48,10 +53,14 @@ final class Traffic implements AutoCloseable {
         this.recorder = new ClientThreads(recording);
         recorder.repeat(new CommitRecorder(caller(), recording)::followOneMember);
         start(Math.ceilDiv(rate, (int) Duration.ofSeconds(1).dividedBy(KV_PAUSE)), this::kvClient);
-        start(LEASE_CLIENTS, () -> new LeaseClient(caller(), recording, seeds.split())::holdKeys);
-        start(LOCK_CLIENTS, () -> new LeaseClient(caller(), recording, seeds.split())::holdLock);
         start(
-                WATCH_CLIENTS,
+                scaled(LEASE_CLIENTS, rate),
+                () -> new LeaseClient(caller(), recording, seeds.split())::holdKeys);
+        start(
+                scaled(LOCK_CLIENTS, rate),
+                () -> new LeaseClient(caller(), recording, seeds.split())::holdLock);
+        start(
+                scaled(WATCH_CLIENTS, rate),
                 () ->
                         new WatchClient(caller(), recording, seeds.split(), clients::isStopped)
                                 ::watchOnOneStream);
@@ -117,6 +126,10 @@ final class Traffic implements AutoCloseable {
                                 call.outcome()));
             }
         };
+    }
+
+    private static int scaled(int clients, int rate) {
+        return Math.clamp((long) clients * rate / RATE_OF_ALL_CLIENTS, 2, clients);
     }
 
     private RoamingCaller caller() {

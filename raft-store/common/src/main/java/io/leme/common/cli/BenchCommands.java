@@ -242,7 +242,7 @@ public final class BenchCommands {
             Runs random clients on local clusters under random, overlapping faults. Checks
             linearizability, watches, leases, locks, snapshots, member hashes and liveness.
             $ leme bench verify --duration 10m --faults kill,partition
-            $ leme bench verify --switches 200 --rate 100 --etcd ./etcd
+            $ leme bench verify --switches 200 --rate 50 --etcd ./etcd
             * --switches N  Promote a follower N times, with faults and kills of `leme promote`.
                 Then --etcd is the first source of each round, --members defaults to 1,3,
                 and --duration to no limit.
