@@ -31,7 +31,10 @@ class SwitchRoundTest {
     /// For a machine that other tests keep busy.
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    private static final int RATE = 100;
+    private static final int RATE = 50;
+
+    /// Gives one fault and one kill, at a stage that can't pass unseen.
+    private static final long SEED = 20;
 
     private final List<String> options = ShortLivedJvm.options();
     private final StoreUnderTest leme = StoreUnderTest.leme(options, List.of());
@@ -44,7 +47,7 @@ class SwitchRoundTest {
         Duration unlimited = Duration.ofHours(1);
         var plan =
                 new FaultCampaign.CampaignPlan(
-                        1,
+                        SEED,
                         unlimited.multipliedBy(2),
                         unlimited,
                         directory,
@@ -55,7 +58,9 @@ class SwitchRoundTest {
 
         assertThat(report.passed()).as(() -> String.join("\n", progress)).isTrue();
         assertThat(report.faultCounts()).containsOnlyKeys("link-partition");
-        assertThat(round.totals().orElseThrow()).startsWith("2 switches");
+        assertThat(round.totals().orElseThrow())
+                .startsWith("2 switches")
+                .contains("killed at: comparison 1");
     }
 
     @Test
