@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /// What has happened in the switches of a round or of a campaign.
 final class SwitchCounts {
-    final Map<PromoteProcess.Stage, Integer> kills = new EnumMap<>(PromoteProcess.Stage.class);
-    final Map<PromoteProcess.Stage, Integer> faults = new EnumMap<>(PromoteProcess.Stage.class);
+    final Map<PromoteRun.Stage, Integer> kills = new EnumMap<>(PromoteRun.Stage.class);
+    final Map<PromoteRun.Stage, Integer> faults = new EnumMap<>(PromoteRun.Stage.class);
     int switches;
     int aborts;
     int lateAborts;
@@ -63,8 +63,8 @@ final class SwitchCounts {
                         failedWrites);
     }
 
-    private static String text(Map<PromoteProcess.Stage, Integer> counts) {
-        return Stream.of(PromoteProcess.Stage.values())
+    private static String text(Map<PromoteRun.Stage, Integer> counts) {
+        return Stream.of(PromoteRun.Stage.values())
                 .map(stage ->
                         stage.name().toLowerCase(Locale.ROOT) + " " + counts.getOrDefault(stage, 0))
                 .collect(Collectors.joining(", "));

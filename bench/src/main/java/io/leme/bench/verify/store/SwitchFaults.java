@@ -5,7 +5,7 @@ import io.leme.bench.verify.RoundRecorder;
 import io.leme.bench.verify.fault.Fault;
 import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.fault.FaultType;
-import io.leme.bench.verify.store.PromoteProcess.Stage;
+import io.leme.bench.verify.store.PromoteRun.Stage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class SwitchFaults {
         return all.get(random.nextInt(all.size()));
     }
 
-    void beginDue(PromoteProcess command) throws IOException, InterruptedException {
+    void beginDue(PromoteRun command) throws IOException, InterruptedException {
         for (Planned next : List.copyOf(planned)) {
             if (command.hasReached(next.stage)) {
                 planned.remove(next);

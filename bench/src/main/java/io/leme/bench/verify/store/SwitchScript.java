@@ -4,7 +4,7 @@ import io.leme.bench.load.Polling;
 import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.bench.verify.fault.FaultKind;
-import io.leme.bench.verify.store.PromoteProcess.Stage;
+import io.leme.bench.verify.store.PromoteRun.Stage;
 import io.leme.common.lifecycle.Closer;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatus.Phase;
@@ -88,15 +88,15 @@ final class SwitchScript {
 
     /// A command that was killed is repeated or aborted at once, while the faults last.
     private void attempt() throws IOException, InterruptedException {
-        PromoteProcess last = execute("--yes");
+        PromoteRun last = execute(false);
         if (recording.hasViolations()) {
             return;
         }
         boolean aborts = !last.hasSucceeded() && random.nextBoolean();
         if (killed && !aborts) {
-            last = execute("--yes");
+            last = execute(false);
         } else if (aborts) {
-            last = execute("--abort");
+            last = execute(true);
             counts.aborts += last.hasSucceeded() ? 1 : 0;
         }
         recover();
@@ -106,30 +106,34 @@ final class SwitchScript {
                 : last.hasPrinted(promoted ? "not promoted" : "too late")) {
             report(
                     Guarantee.PROMOTION,
-                    "the follower is %s after:%n%s"
-                            .formatted(status.getPhase(), last.process().logTail()));
+                    "the follower is %s after:%n%s".formatted(status.getPhase(), last.output()));
         } else if (!promoted && commands >= MAX_COMMANDS) {
-            report(Guarantee.LIVENESS, "leme promote keeps failing:\n" + last.process().logTail());
+            report(Guarantee.LIVENESS, "leme promote keeps failing:\n" + last.output());
         }
     }
 
-    /// Returns when the command has ended.
-    private PromoteProcess execute(String flag) throws IOException, InterruptedException {
+    /// Returns when the command has ended or was killed.
+    private PromoteRun execute(boolean aborts) throws IOException, InterruptedException {
         Path log = logs.resolve("promote-%d-%d.log".formatted(counts.switches + 1, ++commands));
-        killed = false;
-        try (var command =
-                PromoteProcess.start(settings.promoteCommand(), flag, pair, log, random)) {
+        try (var command = new PromoteRun(pair, aborts, log, random)) {
+            if ((kill.isPresent() && !aborts) || (killed && random.nextBoolean())) {
+                command.startProcess(settings.promoteCommand());
+            } else {
+                command.startThread();
+            }
+            killed = false;
             await(
                     "leme promote does not end",
                     Polling.FAST,
                     () -> {
                         faults.beginDue(command);
                         killed =
-                                kill.filter(command::hasReached).isPresent()
-                                        && command.process().isAlive();
-                        return killed || !command.process().isAlive();
+                                kill.isPresent()
+                                        && command.hasReached(kill.get())
+                                        && !command.hasEnded();
+                        return killed || command.hasEnded();
                     });
-            command.process().kill();
+
             if (killed) {
                 counts.kills.merge(kill.orElseThrow(), 1, Integer::sum);
                 kill = Optional.empty();

@@ -1,0 +1,147 @@
+package io.leme.bench.verify.store;
+
+import io.leme.bench.cluster.ServerProcess;
+import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.MemberCalls;
+import io.leme.store.follow.PromoteCommand;
+import io.leme.store.rpc.SnapshotDownload;
+import io.leme.wire.follow.FollowStatus;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// One run of `leme promote`, and how far it has come.
+final class PromoteRun implements AutoCloseable {
+    private final List<FaultyMember> members;
+    private final FaultyMember source;
+    private final Path log;
+    private final boolean aborts;
+    private final CompletableFuture<Boolean> success = new CompletableFuture<>();
+    private Runnable stop = () -> {};
+
+    /// The command prints nothing for `HOLD` and `FENCE`, so these are seen at the clusters.
+    enum Stage {
+        COMPARISON,
+        PLAN,
+        REQUEST,
+        HOLD,
+        FENCE,
+        RESULT
+    }
+
+    PromoteRun(ClusterPair pair, boolean aborts, Path log, RandomGenerator random)
+            throws IOException {
+        this.members = new ArrayList<>(pair.follower().members());
+        this.source = pair.source().members().getFirst();
+        this.log = Files.createFile(log);
+        this.aborts = aborts;
+        Collections.shuffle(members, random);
+    }
+
+    void startProcess(List<String> command) throws IOException {
+        var words = new ArrayList<>(command);
+        words.add(aborts ? "--abort" : "--yes");
+        words.add(urls().map(URI::toString).collect(Collectors.joining(",", "--endpoints=", "")));
+        var process = ServerProcess.start(words, log);
+        stop = process::kill;
+        var _ =
+                process.process()
+                        .onExit()
+                        .thenAccept(ended -> success.complete(ended.exitValue() == 0));
+    }
+
+    /// Runs the command's code in this process, because the start of a JVM takes longer than a
+    /// switch.
+    void startThread() throws IOException {
+        var out = new PrintStream(Files.newOutputStream(log), true, StandardCharsets.UTF_8);
+        Thread thread =
+                Thread.ofPlatform()
+                        .daemon()
+                        .start(() -> {
+                            try (out) {
+                                success.complete(execute(out));
+                            }
+                        });
+        stop = thread::interrupt;
+    }
+
+    private boolean execute(PrintStream out) {
+        List<SnapshotDownload.Member> endpoints =
+                urls().map(url ->
+                                new SnapshotDownload.Member(
+                                        url, Optional.empty(), Optional.empty(), Optional.empty()))
+                        .toList();
+        try (var command = new PromoteCommand(endpoints, out)) {
+            if (aborts) {
+                command.abort();
+                return true;
+            }
+            return command.promote(0, () -> true);
+        } catch (IOException failure) {
+            out.println(failure.getMessage());
+            return false;
+        }
+    }
+
+    private Stream<URI> urls() {
+        return members.stream().map(member -> member.address().clientUrl());
+    }
+
+    boolean hasReached(Stage stage) throws IOException {
+        return switch (stage) {
+            case COMPARISON -> hasPrinted("Comparing");
+            case PLAN -> hasPrinted("Source:");
+            case REQUEST -> hasPrinted("Promoting.");
+            case HOLD -> hasReached(Stage.REQUEST) && holdsWrites();
+            case FENCE -> hasReached(Stage.REQUEST) && isFenced();
+            case RESULT -> hasPrinted("Promoted at");
+        };
+    }
+
+    private boolean holdsWrites() {
+        return ClusterPair.status(members.getFirst())
+                .value()
+                .filter(status -> status.getPhase() == FollowStatus.Phase.PROMOTING)
+                .isPresent();
+    }
+
+    private boolean isFenced() {
+        return new MemberCalls(source)
+                .status()
+                .filter(status -> status.getErrorsList().toString().contains("CORRUPT"))
+                .isPresent();
+    }
+
+    boolean hasPrinted(String text) throws IOException {
+        return output().contains(text);
+    }
+
+    String output() throws IOException {
+        return Files.readString(log);
+    }
+
+    boolean hasEnded() {
+        return success.isDone();
+    }
+
+    boolean hasSucceeded() {
+        return success.getNow(false);
+    }
+
+    /// Kills a process with SIGKILL.
+    @Override
+    public void close() {
+        stop.run();
+    }
+}
