@@ -17,6 +17,7 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +87,12 @@ public final class WebConsole {
     /// Tabs pass their session on within their origin, so a page of a pod or of an aggregated
     /// server must not have that origin. A browser that navigates to one sends no bearer token.
     private static Reply sandboxed(Reply reply, Exchange exchange) {
-        return exchange.isRelayed() && exchange.request().credentials().bearerToken().isEmpty()
+        // Behind kubectl proxy, every page has the proxy's credentials anyway.
+        boolean localProxy =
+                Set.of("127.0.0.1", "::1").contains(exchange.request().header("x-forwarded-for"));
+        return exchange.isRelayed()
+                        && !localProxy
+                        && exchange.request().credentials().bearerToken().isEmpty()
                 ? reply.with("content-security-policy", "sandbox allow-scripts allow-forms")
                 : reply;
     }

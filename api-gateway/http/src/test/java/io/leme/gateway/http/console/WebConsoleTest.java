@@ -23,9 +23,12 @@ class WebConsoleTest {
                 .containsExactly("sandbox allow-scripts allow-forms");
         assertThat(policies(true, Optional.of("token"))).isEmpty();
         assertThat(policies(false, Optional.empty())).isEmpty();
+        assertThat(policies(true, Optional.empty(), "127.0.0.1")).isEmpty();
+        assertThat(policies(true, Optional.empty(), "192.0.2.1")).hasSize(1);
     }
 
-    private static List<String> policies(boolean relayed, Optional<String> token) {
+    private static List<String> policies(
+            boolean relayed, Optional<String> token, String... forwardedFor) {
         var credentials = new Credentials(List.of(), token);
         var exchange =
                 new Exchange(
@@ -34,7 +37,7 @@ class WebConsoleTest {
                                 "/page",
                                 "/page",
                                 Query.EMPTY,
-                                _ -> List.of(),
+                                _ -> List.of(forwardedFor),
                                 Set::of,
                                 credentials,
                                 "",
