@@ -38,7 +38,7 @@ prepare() {
   [[ ${LEME_AOT:-on} != off ]] || return 0
   case $1:${typed[0]}:${typed[1]:-} in
     all:*) train raft-store && train api-gateway && train api-gateway -nodes ;;
-    bench:*:compare | bench:*:cost | bench:*:archive) train raft-store ;;
+    bench:*:compare | bench:*:cost | bench:*:archive | bench:*:follow) train raft-store ;;
     bench:*:gateway | bench:*:cluster | bench:*:overload | bench:*:soak | bench:*:history | bench:*:verify)
       train raft-store && train api-gateway ;;
     bench:*:workloads) train api-gateway -nodes ;;

@@ -35,7 +35,7 @@ jvm() {
       ;;
     *CeilingMain) add_server_options "$main" 160 store ;;
     *GatewayMain | *LemeMain) add_server_options "$main" 64 gateway ;;
-    *TerminalMain | *HelpMain) words+=("@$parts/terminal.options" "-Dleme.program=$program") ;;
+    *TerminalMain | *HelpMain | *PromoteMain) words+=("@$parts/terminal.options" "-Dleme.program=$program") ;;
   esac
   [[ ! -r $JAVA_HOME/release || $(<"$JAVA_HOME/release") == *'JAVA_VERSION="25'* ]] || words+=("@$parts/later-jdk.options")
   # Native libraries that are still in their jars are unpacked to be loaded. The folder for temporary

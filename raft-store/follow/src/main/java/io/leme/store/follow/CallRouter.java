@@ -28,8 +28,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Passes calls on to the source as long as the cluster is a follower. Each call first reads the
-/// cluster's state linearizably, because a fenced source still answers reads and renews leases.
+/// Passes calls on to the source as long as the cluster is a follower. A read or a renewal first
+/// reads the cluster's state linearizably, because a fenced source still answers those.
 ///
 /// Its blocking methods run on virtual threads ([#submit]). They return nothing if the cluster was
 /// promoted, so that this member has to serve the call, and throw [StoreErrorException] or the
@@ -197,7 +197,10 @@ final class CallRouter implements AutoCloseable {
 
     /// The member to call; null after a promotion. A write waits while one is under way.
     private @Nullable SourceMember route(boolean writes, long startNanos) {
-        for (FollowState state = replica.current(); state.isFollower(); state = replica.state()) {
+        boolean fenceGuards = writes && replica.settings.mode() == FollowSettings.Mode.FORWARDING;
+        for (FollowState state = fenceGuards ? replica.state() : replica.current();
+                state.isFollower();
+                state = replica.state()) {
             boolean held = writes && state.phase() == Phase.PROMOTING;
             if (writes && !held) {
                 requireWritable();

@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// The steady state of a session. The caller's thread copies events, a second one polls the source
 /// and carries out a promotion, and a third compares the hashes. A failure of one ends all three.
@@ -169,14 +170,23 @@ final class EventCopier {
     }
 
     private void compareRegularly() {
-        while (true) {
+        while (!threads.isShutdown()) {
             Waits.pause(loop.untilComparison());
             if (replica.entries.until(
                     () ->
-                            replica.parts.state().isComplete()
+                            !responses.hasSpilled()
+                                    && replica.parts.state().isComplete()
                                     && replica.state().phase() == Phase.FOLLOWING,
                     POLL_INTERVAL)) {
-                compareHashes(0);
+                try {
+                    compareHashes(0);
+                } catch (StatusRuntimeException | StoreErrorException failure) {
+                    // Ending the session would drop the events that wait to be copied.
+                    LOG.atLevel(threads.isShutdown() ? Level.DEBUG : Level.WARN)
+                            .log(
+                                    "the hashes were not compared: {}",
+                                    FollowException.describe(failure));
+                }
             }
         }
     }

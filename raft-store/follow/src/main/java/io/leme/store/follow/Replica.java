@@ -12,13 +12,20 @@ import io.leme.store.mvcc.ReadView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /// The follower's own cluster, for threads that may block. Thread-safe.
 final class Replica {
     /// etcd's default request timeout.
     static final Duration TIMEOUT = Duration.ofSeconds(7);
+
+    private static final int MAX_AWAITED = 50_000;
 
     final FollowerParts parts;
     final FollowSettings settings;
@@ -28,6 +35,9 @@ final class Replica {
 
     /// Signalled when the [FollowState], the leader or the connection to the source has changed.
     final Waits changes = new Waits();
+
+    /// By revision, so that an entry wakes only the calls that it answers. Guarded by this.
+    private final NavigableMap<Long, CountDownLatch> awaited = new TreeMap<>();
 
     private volatile Applied applied = new Applied(FollowState.NONE, 0);
 
@@ -44,6 +54,10 @@ final class Replica {
         try (ReadView view = parts.state().open()) {
             applied = new Applied(parts.state().follow().state(), view.revision());
         }
+        Map<Long, CountDownLatch> due =
+                hasEnded(before) ? awaited : awaited.headMap(revision(), true);
+        due.values().forEach(CountDownLatch::countDown);
+        due.clear();
         entries.signal();
         if (!before.equals(state())) {
             changes.signal();
@@ -72,18 +86,33 @@ final class Replica {
     ///
     /// @return false after the timeout, or if that history has ended
     boolean awaitRevision(FollowState since, long revision, Duration timeout) {
-        entries.until(
-                () ->
-                        revision() >= revision
-                                || !state().isFollower()
-                                || state().generation() != since.generation(),
-                timeout);
+        CountDownLatch arrival = arrival(since, revision);
+        try {
+            var _ = arrival.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            throw Waits.stopped();
+        }
         Applied now = applied;
         if (now.revision < revision && !now.state.isFollower()) {
             // The former source may have become a follower, and passed a call back to this cluster.
             now = new Applied(current(), parts.state().revision());
         }
         return now.revision >= revision && now.state.generation() == since.generation();
+    }
+
+    private synchronized CountDownLatch arrival(FollowState since, long revision) {
+        if (revision() >= revision || hasEnded(since)) {
+            return new CountDownLatch(0);
+        }
+        if (awaited.size() > MAX_AWAITED) {
+            // Its callers have timed out long ago.
+            awaited.pollFirstEntry().getValue().countDown();
+        }
+        return awaited.computeIfAbsent(revision, _ -> new CountDownLatch(1));
+    }
+
+    private boolean hasEnded(FollowState since) {
+        return !state().isFollower() || state().generation() != since.generation();
     }
 
     /// Changes the state, and tries again if another member was first.

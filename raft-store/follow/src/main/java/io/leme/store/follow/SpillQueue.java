@@ -23,7 +23,7 @@ final class SpillQueue implements AutoCloseable {
     private final RandomAccessFile file;
     private long memoryBytes;
     private long readOffset;
-    private long writeOffset;
+    private volatile long writeOffset;
     private @Nullable RuntimeException failure;
 
     SpillQueue(Path path, long maxMemoryBytes) throws IOException {
@@ -54,7 +54,7 @@ final class SpillQueue implements AutoCloseable {
             file.seek(writeOffset);
             file.writeInt(bytes.length);
             file.write(bytes);
-            writeOffset += Integer.BYTES + bytes.length;
+            writeOffset = file.getFilePointer();
         } catch (IOException full) {
             end(
                     new FollowException(
@@ -68,6 +68,10 @@ final class SpillQueue implements AutoCloseable {
             failure = cause;
             notifyAll();
         }
+    }
+
+    boolean hasSpilled() {
+        return writeOffset > 0;
     }
 
     synchronized boolean isEmpty() {

@@ -37,6 +37,7 @@ import java.util.function.Function;
 public final class MemberConnection implements AutoCloseable {
     static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 
+    private static final int WINDOW_BYTES = 8 << 20;
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
 
     private final SnapshotDownload.Member member;
@@ -137,7 +138,12 @@ public final class MemberConnection implements AutoCloseable {
         var socket = new SocketUrl(member.endpoint());
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(ListenSocket.address(member.endpoint()))
-                        .eventLoopGroup(loop);
+                        .eventLoopGroup(loop)
+                        .directExecutor()
+                        .disableRetry()
+                        // Fixed, because gRPC would otherwise measure the bandwidth with a ping
+                        // after most responses.
+                        .flowControlWindow(WINDOW_BYTES);
         if (socket.unixPath().isPresent()) {
             builder.channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
                     .withOption(ChannelOption.SO_KEEPALIVE, null)
