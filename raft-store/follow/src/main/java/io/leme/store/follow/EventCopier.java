@@ -204,7 +204,7 @@ final class EventCopier {
             if (isCurrent()) {
                 LOG.error("{}; raising a CORRUPT alarm", different.getMessage());
                 var alarm = new Alarm(replica.parts.leadership().self(), Alarm.Kind.CORRUPT);
-                Waits.result(replica.parts.proposer().propose(new SwitchAlarm(alarm, true)));
+                replica.propose(new SwitchAlarm(alarm, true));
                 throw different;
             }
             throw new StoreErrorException(StoreError.FOLLOW_CONFLICT);

@@ -164,10 +164,7 @@ final class LeaderLoop implements Runnable {
                         "waiting for member %x to run with --follow".formatted(member));
             }
         }
-        Waits.result(
-                replica.parts
-                        .proposer()
-                        .propose(new MetaChange.RaiseFormat(StateFormat.FOLLOWING, members)));
+        replica.propose(new MetaChange.RaiseFormat(StateFormat.FOLLOWING, members));
     }
 
     /// Why the last session of a member has failed; empty while one runs.

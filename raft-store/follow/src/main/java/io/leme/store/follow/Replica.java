@@ -1,5 +1,6 @@
 package io.leme.store.follow;
 
+import io.leme.store.command.Command;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// The follower's own cluster, for threads that may block. Thread-safe.
@@ -78,7 +80,7 @@ final class Replica {
 
     /// The state, read linearizably.
     FollowState current() {
-        Waits.result(parts.readIndex().await());
+        Waits.result(uninterrupted(parts.readIndex()::await));
         return state();
     }
 
@@ -137,15 +139,28 @@ final class Replica {
 
     /// @throws StoreErrorException FOLLOW_CONFLICT unless the state is `from`
     void move(FollowState from, FollowState to) {
-        Waits.result(parts.proposer().propose(new FollowChange.Transition(from, to)));
+        propose(new FollowChange.Transition(from, to));
+    }
+
+    void propose(Command command) {
+        Waits.result(uninterrupted(() -> parts.proposer().propose(command)));
     }
 
     CompletableFuture<Result> copy(long session, FollowChange.Content content) {
         var command = new FollowChange.Copy(session, content);
-        if (command.needsSpace()) {
-            parts.quota().accept(EnvelopeCodec.encodedSize(command));
-        }
-        return parts.proposer().propose(command);
+        return uninterrupted(() -> {
+            if (command.needsSpace()) {
+                parts.quota().accept(EnvelopeCodec.encodedSize(command));
+            }
+            return parts.proposer().propose(command);
+        });
+    }
+
+    /// The log does part of its work on the caller's thread, where an interrupt would count as a
+    /// failure of the log. The threads of a session are interrupted at its end.
+    private static <T> CompletableFuture<T> uninterrupted(Supplier<CompletableFuture<T>> call) {
+        return CompletableFuture.supplyAsync(call, Thread::startVirtualThread)
+                .thenCompose(result -> result);
     }
 
     /// Whether another cluster has begun to take over from this one.

@@ -1,7 +1,9 @@
 package io.leme.store.follow;
 
+import io.grpc.CallOptions;
 import io.grpc.Status;
-import io.grpc.StatusException;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.StreamObserver;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
@@ -21,8 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +35,9 @@ final class SourceSnapshot implements AutoCloseable {
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
 
     /// Long, because a Leme reads its whole state before it sends the first byte.
-    private static final long FIRST_BYTE_SECONDS = 600;
+    private static final Duration FIRST_BYTE_TIMEOUT = Duration.ofMinutes(10);
 
-    private static final long SILENCE_SECONDS = 30;
+    private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
     private final Replica replica;
     private final Path file;
@@ -55,33 +55,58 @@ final class SourceSnapshot implements AutoCloseable {
     /// The result is valid until this is closed.
     EtcdContent download(SourceMember source) throws IOException {
         var call =
-                MaintenanceGrpc.newBlockingV2Stub(source.channel())
-                        .snapshot(SnapshotRequest.getDefaultInstance());
+                source.channel().newCall(MaintenanceGrpc.getSnapshotMethod(), CallOptions.DEFAULT);
         try (OutputStream out = Files.newOutputStream(file)) {
-            SnapshotResponse piece = call.read(FIRST_BYTE_SECONDS, TimeUnit.SECONDS);
-            if (piece != null
-                    && piece.getRemainingBytes() + SPARE_DISK_BYTES
-                            > file.toFile().getUsableSpace()) {
-                throw new FollowException(
-                        "the disk has no room for a snapshot of %d MiB"
-                                .formatted(piece.getRemainingBytes() >> 20));
+            var download = new Download(out);
+            ClientCalls.asyncServerStreamingCall(
+                    call, SnapshotRequest.getDefaultInstance(), download);
+            while (!Waits.endsWithin(download.done, Duration.ofSeconds(1))) {
+                if (replica.nanos() - download.deadlineNanos > 0) {
+                    throw Status.DEADLINE_EXCEEDED.asRuntimeException();
+                }
+                report("downloading a snapshot of the source, {} MiB so far", Files.size(file));
             }
-            for (; piece != null; piece = call.read(SILENCE_SECONDS, TimeUnit.SECONDS)) {
-                piece.getBlob().writeTo(out);
-                report(
-                        "downloading a snapshot of the source, {} MiB left",
-                        piece.getRemainingBytes());
-            }
-        } catch (InterruptedException _) {
-            throw Waits.stopped();
-        } catch (TimeoutException _) {
-            throw Status.DEADLINE_EXCEEDED.asRuntimeException();
-        } catch (StatusException failure) {
-            throw failure.getStatus().asRuntimeException();
+            Waits.result(download.done);
         } finally {
             call.cancel("the download has ended", null);
         }
         return EtcdContent.of(new SnapshotFile(file), arena);
+    }
+
+    /// Writes on the connection's thread, because a hand-over for each 32 KB would limit the rate.
+    private final class Download implements StreamObserver<SnapshotResponse> {
+        final CompletableFuture<Boolean> done = new CompletableFuture<>();
+        volatile long deadlineNanos = replica.nanos() + FIRST_BYTE_TIMEOUT.toNanos();
+        private final long roomBytes = file.toFile().getUsableSpace() - SPARE_DISK_BYTES;
+        private final OutputStream out;
+
+        Download(OutputStream out) {
+            this.out = out;
+        }
+
+        @Override
+        public void onNext(SnapshotResponse piece) {
+            deadlineNanos = replica.nanos() + MAX_SILENCE.toNanos();
+            try {
+                if (piece.getRemainingBytes() > roomBytes) {
+                    throw new IOException(
+                            "no room for " + (piece.getRemainingBytes() >> 20) + " MiB");
+                }
+                piece.getBlob().writeTo(out);
+            } catch (IOException failure) {
+                onError(new FollowException("cannot save the snapshot: " + failure.getMessage()));
+            }
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            done.completeExceptionally(failure);
+        }
+
+        @Override
+        public void onCompleted() {
+            done.complete(true);
+        }
     }
 
     /// Sends `content` through the log of a cluster that is importing. The users come first, so

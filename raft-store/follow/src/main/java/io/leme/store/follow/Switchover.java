@@ -25,6 +25,8 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
     /// on the check of each event since.
     private static final Duration HASH_WAIT = Duration.ofMillis(250);
 
+    private static final long MAX_HASHED_BYTES = 10 << 20;
+
     void run(FollowState attempt) {
         FollowState next;
         try {
@@ -44,7 +46,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
         var refusesWrites = CompletableFuture.supplyAsync(this::refusesWrites, threads);
         var users = CompletableFuture.supplyAsync(source::authStatus, threads);
         var status = CompletableFuture.supplyAsync(source::followStatus, threads);
-        var isQuick = CompletableFuture.supplyAsync(comparison::isQuick, threads);
+        var size = CompletableFuture.supplyAsync(source::status, threads);
         // Of two followers that take over at once, at least one sees the other's fence.
         List<Alarm> alarms = source.alarms();
         requireNoOtherAlarm(alarms, attempt.fence());
@@ -58,7 +60,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
         }
         long hashedNanos = replica.nanos();
         Optional<CompletableFuture<Long>> hashes =
-                Waits.result(isQuick)
+                Waits.result(size).getDbSizeInUse() <= MAX_HASHED_BYTES
                         ? Optional.of(
                                 CompletableFuture.supplyAsync(
                                         () -> comparison.compareHashes(last), threads))
