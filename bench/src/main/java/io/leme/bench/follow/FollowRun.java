@@ -207,12 +207,14 @@ public final class FollowRun {
             double serving = secondsSince(start);
             // Hashes can be compared only when the follower has copied the last compaction.
             timer.shutdown();
+            // A hash blocks the writes of etcd.
+            Measurement puts = load.stop();
             await("the hashes", HASH_INTERVAL, () -> compareHashes(follower));
             print(
                     "catch-up with %,d MiB and %d compactions: linearizable reads after %.1f s,"
                             + " equal hashes after %.1f s",
                     bytes >> 20, compactions.get(), serving, secondsSince(start));
-            report(load.stop());
+            report(puts);
             return follower;
         }
     }

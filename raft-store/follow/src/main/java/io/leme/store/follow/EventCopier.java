@@ -184,7 +184,7 @@ final class EventCopier {
                     // Ending the session would drop the events that wait to be copied.
                     LOG.atLevel(threads.isShutdown() ? Level.DEBUG : Level.WARN)
                             .log(
-                                    "the hashes were not compared: {}",
+                                    "the keys were not compared: {}",
                                     FollowException.describe(failure));
                 }
             }

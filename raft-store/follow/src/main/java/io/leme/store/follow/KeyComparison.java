@@ -2,7 +2,9 @@ package io.leme.store.follow;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
+import io.leme.store.apply.FollowRow;
 import io.leme.store.command.FollowState;
+import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -20,17 +22,26 @@ import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Compares the keys of this member with those of the source. Throws [FollowException.Diverged] if
 /// they differ.
 record KeyComparison(Replica replica, SourceMember source) {
-    private static final Duration HASH_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration HASH_TIMEOUT = Duration.ofMinutes(1);
     private static final long QUICK_BYTES = 32 << 20;
+
+    /// A larger hash would block the member of etcd for a noticeable time: for seconds if it has to
+    /// read from its disk.
+    private static final long MAX_HASHED_BYTES = 256 << 20;
+
     private static final ByteString ALL = SourceMember.ALL_KEYS;
 
     /// So many of etcd's largest values fit into a response.
-    private static final int PAGE_KEYS = 40;
+    private static final int KEYS_PER_READ = 40;
+
+    private static final int PAGE_ATTEMPTS = 3;
 
     private static final int SAMPLED_REVISIONS = 8;
 
@@ -88,7 +99,11 @@ record KeyComparison(Replica replica, SourceMember source) {
     /// @param revision 0 for the latest one of the source
     /// @return the revision that was compared
     long compareHashes(long revision) {
-        Duration timeout = isQuick() ? Replica.TIMEOUT : HASH_TIMEOUT;
+        long size = source.status().getDbSizeInUse();
+        if (size > MAX_HASHED_BYTES) {
+            return compareRanges();
+        }
+        Duration timeout = size <= QUICK_BYTES ? Replica.TIMEOUT : HASH_TIMEOUT;
         FollowState state = replica.state();
         HashKVResponse theirs;
         try {
@@ -122,21 +137,59 @@ record KeyComparison(Replica replica, SourceMember source) {
         }
     }
 
-    /// Compares the current keys one by one, where hashes can't be compared. That is so for a
-    /// former source that has compacted further than its successor.
+    /// Compares the current keys page by page, which does not block etcd. It also works for a
+    /// former source that has compacted further than its successor, whose hashes can't be compared.
     private long compareRanges() {
-        try (ReadView view = replica.parts.state().open()) {
-            for (ByteString from = ALL; ; ) {
-                RangeRequest request = page(from, view.revision(), PAGE_KEYS);
-                List<VersionedKeyValue> ours = view.range(RequestConverter.range(request)).kvs();
-                if (!ours.equals(atSource(request))) {
-                    throw different(view.revision());
+        Optional<ByteString> from = Optional.of(ALL);
+        for (int failures = 0; from.isPresent(); ) {
+            try {
+                from = comparePage(from.get());
+                failures = 0;
+            } catch (StatusRuntimeException refused) {
+                if (++failures == PAGE_ATTEMPTS) {
+                    throw refused;
                 }
-                if (ours.size() < PAGE_KEYS) {
-                    return view.revision();
-                }
-                from = ResponseConverter.byteString(ours.getLast().key().successor());
+                // The source may just have compacted this member's revision.
+                Waits.pause(Duration.ofSeconds(1));
             }
+        }
+        return replica.revision();
+    }
+
+    /// Compares at the current revision, and returns the beginning of the next page.
+    private Optional<ByteString> comparePage(ByteString from) {
+        try (ReadView view = replica.parts.state().open()) {
+            if (!FollowRow.read(view.rows()).isComplete()) {
+                throw new StoreErrorException(StoreError.FOLLOWER_INCOMPLETE);
+            }
+            List<VersionedKeyValue> ours = new ArrayList<>();
+            Optional<ByteString> next = Optional.of(from);
+            for (long bytes = 0;
+                    next.isPresent()
+                            && bytes < EventBatcher.MAX_BYTES
+                            && ours.size() < EventBatcher.MAX_EVENTS; ) {
+                Result.Ranged read =
+                        view.range(
+                                RequestConverter.range(
+                                        page(next.get(), view.revision(), KEYS_PER_READ)));
+                ours.addAll(read.kvs());
+                bytes += read.kvs().stream().mapToLong(kv -> kv.value().length()).sum();
+                next =
+                        read.more()
+                                ? Optional.of(
+                                        ResponseConverter.byteString(
+                                                ours.getLast().key().successor()))
+                                : Optional.empty();
+            }
+            // With an end, because etcd counts all keys of a range.
+            RangeRequest request =
+                    page(from, view.revision(), ours.size() + 1).toBuilder()
+                            .setRangeEnd(next.orElse(ALL))
+                            .build();
+            if (!ours.equals(atSource(request))) {
+                throw different(view.revision());
+            }
+            return next;
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
 
 /// The client side of `leme promote`. The cluster does the work, so this may be killed at any time.
 public final class PromoteCommand implements AutoCloseable {
-    /// A plan hashes all keys on both sides.
+    /// A plan reads all keys on both sides.
     private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(30);
 
     private final MemberConnection connection;
@@ -106,7 +106,7 @@ public final class PromoteCommand implements AutoCloseable {
         } else {
             out.print(
                     """
-                    The hashes are equal.
+                    The keys are equal.
                     Plan:
                       1. Hold the writes that arrive at the follower.
                       2. Fence the source with a CORRUPT alarm, which stops its writes.

@@ -72,7 +72,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
                 hashes.filter(it ->
                                 Waits.endsWithin(it, HASH_WAIT.minus(replica.since(hashedNanos))))
                         .map(it -> "the hashes are equal at revision " + Waits.result(it))
-                        .orElse("the hashes were equal in the plan; writes did not wait for more");
+                        .orElse("the keys were compared for the plan, and each event since");
         return attempt.withSource(
                         attempt.source().withPromotions(Waits.result(status).getPromotions()))
                 .promoted(last, outcome);

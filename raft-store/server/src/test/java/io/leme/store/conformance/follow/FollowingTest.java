@@ -20,6 +20,7 @@ import io.leme.wire.rpc.AuthUserGrantRoleRequest;
 import io.leme.wire.rpc.AuthUserRevokeRoleRequest;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseRevokeRequest;
@@ -147,12 +148,7 @@ class FollowingTest extends TwoSites {
     void aDamagedValueRaisesAnAlarmAndDisarmingItTakesANewSnapshot() throws Exception {
         try (var proxy = new SourceProxy(source)) {
             follow(proxy.flag(), "--follow-check-interval=100ms");
-            proxy.responses.put(
-                    "Watch",
-                    response ->
-                            new String(response, StandardCharsets.ISO_8859_1)
-                                    .replace("right", "wrong")
-                                    .getBytes(StandardCharsets.ISO_8859_1));
+            proxy.responses.put("Watch", FollowingTest::damaged);
             source.put("a", "right");
 
             eventually(() -> !follower.alarms().isEmpty());
@@ -314,5 +310,34 @@ class FollowingTest extends TwoSites {
                                         .build())
                         .orFail()
                         .getToken();
+    }
+
+    @Test
+    void keysAreComparedInPagesWhereHashesCannotBe() throws Exception {
+        IntStream.range(0, 100).forEach(i -> source.put("key" + i, "x".repeat(30_000)));
+        source.compact(source.put("last", "right"));
+        try (var proxy = new SourceProxy(source)) {
+            // As from a source that has compacted less than the follower.
+            proxy.responses.put(
+                    "HashKV",
+                    _ -> HashKVResponse.newBuilder().setCompactRevision(-1).build().toByteArray());
+            follow(proxy.flag());
+            assertThat(
+                            follower.call(
+                                            FollowGrpc.getPromoteMethod(),
+                                            PromoteRequest.getDefaultInstance())
+                                    .isGiven())
+                    .isTrue();
+
+            proxy.responses.put("Range", FollowingTest::damaged);
+            assertThatThrownBy(() -> follower.promote(0))
+                    .hasMessageMatching(".*(keys differ|CORRUPT alarm).*");
+        }
+    }
+
+    private static byte[] damaged(byte[] response) {
+        return new String(response, StandardCharsets.ISO_8859_1)
+                .replace("right", "wrong")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 }
