@@ -227,7 +227,10 @@ public final class StoreServer implements AutoCloseable {
                         state::format,
                         () -> state.position().timeMillis());
         GroupCommit proposals = proposals(node, stored.hub, clock);
-        node.needsCommitsAtOnce(() -> stored.hub.counts().streams() > 0 || state.auth().hasUsers());
+        node.needsCommitsAtOnce(() ->
+                stored.hub.counts().streams() > 0
+                        || state.auth().hasUsers()
+                        || state.follow().state().isFollower());
         node.leadership().addListener(new LeaderLog());
         stored.leases.start(proposals, node.leadership(), tasks);
         // These count events, so they can't wait for the other metrics.

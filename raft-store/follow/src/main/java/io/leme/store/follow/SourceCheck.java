@@ -61,7 +61,11 @@ public final class SourceCheck {
             if (Stream.concat(urls.listenClient().stream(), urls.advertiseClient().stream())
                     .map(SocketUrl::new)
                     .anyMatch(new SocketUrl(endpoint)::isSameSocket)) {
-                throw new FollowException(endpoint + " is a client URL of this member: " + ITSELF);
+                throw new FollowException(
+                        endpoint
+                                + " is a client URL of this member: "
+                                + ITSELF
+                                + ", so the two need different ports");
             }
         }
     }
