@@ -3,8 +3,8 @@
 /// `system:node:NAME`.
 ///
 /// Invariant: nodes and pods resume from their stored state after a restart. State in memory only
-/// suppresses repeated events, and has times more precise than the stored seconds. The addresses
-/// in use are read from nodes and pods too. Only IPv4 is allocated.
+/// suppresses repeated events, and has times more precise than the stored seconds. The addresses in
+/// use are read from nodes and pods too. Only IPv4 is allocated.
 @NullMarked
 package io.leme.simulation.node;
 

@@ -159,8 +159,8 @@ final class Replica {
     /// The log does part of its work on the caller's thread, where an interrupt would count as a
     /// failure of the log. The threads of a session are interrupted at its end.
     private static <T> CompletableFuture<T> uninterrupted(Supplier<CompletableFuture<T>> call) {
-        return CompletableFuture.supplyAsync(call, Thread::startVirtualThread)
-                .thenCompose(result -> result);
+        return CompletableFuture.completedFuture(call)
+                .thenComposeAsync(Supplier::get, Thread::startVirtualThread);
     }
 
     /// Whether another cluster has begun to take over from this one.
