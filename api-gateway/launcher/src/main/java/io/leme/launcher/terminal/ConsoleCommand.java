@@ -26,9 +26,9 @@ final class ConsoleCommand extends ApiCommand {
     @Override
     void connectAndRun(Terminal terminal) throws InterruptedException {
         var endpoints = new EndpointOptions(line);
-        if ((endpoints.isGiven() || line.isGiven("--port"))
-                && endpoints.selectsStore(terminal, List.of(), List.of("--port"))) {
-            StoreConsole.run(line, line.number("--port", 0, MAX_PORT), terminal);
+        if ((endpoints.isGiven() || line.isGiven("--console-port"))
+                && endpoints.selectsStore(terminal, List.of(), List.of("--console-port"))) {
+            StoreConsole.run(line, line.number("--console-port", 0, MAX_PORT), terminal);
         } else {
             super.connectAndRun(terminal);
         }

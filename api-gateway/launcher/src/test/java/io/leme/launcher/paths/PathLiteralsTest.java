@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.plugin.LimitRanger;
 import io.leme.gateway.cel.DeviceSelectors;
+import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.history.HistoryGroup;
 import io.leme.gateway.kind.BuiltInKinds;
@@ -48,6 +49,7 @@ final class PathLiteralsTest {
                         BuiltInKinds.class,
                         HttpUrl.class,
                         ObjectStore.class,
+                        EncryptionFile.class,
                         ResourceCatalog.class,
                         DeviceSelectors.class,
                         LimitRanger.class,

@@ -154,10 +154,11 @@ class ConsoleCommandTest {
     @Test
     void aWrongCommandLineEndsTheCommand() {
         assertThat(terminal.failure("console --user ann:wrong")).contains("authentication failed");
-        assertThat(terminal.failure("console --port 0")).contains("user name is empty");
-        assertThat(terminal.failure("console --port 65536")).contains("from 0 to 65535");
-        assertThat(terminal.failure("console --port 0 --context a")).contains("exclude each other");
-        assertThat(terminal.failure("console --user ann:secret --port " + link.getPort()))
+        assertThat(terminal.failure("console --console-port 0")).contains("user name is empty");
+        assertThat(terminal.failure("console --console-port 65536")).contains("from 0 to 65535");
+        assertThat(terminal.failure("console --console-port 0 --context a"))
+                .contains("exclude each other");
+        assertThat(terminal.failure("console --user ann:secret --console-port " + link.getPort()))
                 .contains("can't listen on " + link.getAuthority());
     }
 

@@ -91,9 +91,9 @@ public final class BenchCommands {
 
     private static final String FOLLOW =
             """
-            Sends puts at a fixed rate to an etcd: alone, with one watcher, and with a follower
-            instead. Reports etcd's CPU time, the follower's time to catch up, and the lag from
-            the acknowledgement of a put to its event.
+            Sends puts at a fixed rate to an etcd: alone, with one watcher, and with a
+            follower instead. Reports etcd's CPU time, the follower's time to catch up, and
+            the lag from the acknowledgement of a put to its event.
             $ leme bench follow --etcd ./etcd --round-trip 40ms
             --etcd PROGRAM = etcd  The source, of version 3.5 to 3.7.
             --members N = 1  Members of each cluster.

@@ -136,7 +136,7 @@ public final class ClientCommands {
                     serves the console of a store on localhost until it is interrupted.
                     $ leme console --context staging
                     $ leme console --endpoints 127.0.0.1:2379
-                    --port N = 0  With --endpoints, the local port; 0 is any free one.
+                    --console-port N = 0  With --endpoints, the local port; 0 is any free one.
                     """
                             + KUBECONFIG
                             + StoreCommands.ENDPOINTS);

@@ -84,7 +84,7 @@ public final class StoreCommands {
             * --listen-peer-urls URLS = http://localhost:2380  URLs to listen on for peers.
             * --initial-advertise-peer-urls URLS = http://localhost:2380  Peer URLs of this member.
             * --initial-cluster NAME=URL,...  Initial members (default: only this one).
-            * --initial-cluster-state new|existing = new  Create a cluster, or join one.
+            --initial-cluster-state new|existing = new  Create a cluster, or join one.
             --initial-cluster-token TOKEN = etcd-cluster  Token that identifies the cluster.
             --force-new-cluster  Keep the data, and remove all other members from the cluster.
             --heartbeat-interval MS = 100  Milliseconds between heartbeats.
