@@ -113,6 +113,11 @@ final class SourceMonitor implements Runnable {
                 ResponseHeader header = source.header();
                 sourceRevision = header.getRevision();
                 checkFences(source);
+                if (!used && (fencedByOther || !before.state().isCurrentCopy())) {
+                    // No other member would do better, and each login is costly for the source.
+                    replica.changes.until(() -> !replica.state().equals(before.state()), INTERVAL);
+                    continue;
+                }
                 if (fencedByOther || !CallRouter.continues(before, header)) {
                     return;
                 }
