@@ -38,7 +38,7 @@ public final class PromoteCommand implements AutoCloseable {
                         members,
                         channel ->
                                 AuthGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(Replica.TIMEOUT)
+                                        .withDeadlineAfter(MemberConnection.probeTimeout(members))
                                         .authStatus(AuthStatusRequest.getDefaultInstance()));
         this.out = out;
     }

@@ -62,13 +62,18 @@ public final class MemberConnection implements AutoCloseable {
     /// @throws IOException with a line for each member, when none does
     static MemberConnection toFirstAvailable(List<SnapshotDownload.Member> members)
             throws IOException {
-        Duration timeout = members.size() == 1 ? CALL_TIMEOUT : LOGIN_TIMEOUT;
+
         return toFirstAvailable(
                 members,
                 channel ->
                         LeaseGrpc.newBlockingStub(channel)
-                                .withDeadlineAfter(timeout)
+                                .withDeadlineAfter(probeTimeout(members))
                                 .leaseTimeToLive(LeaseTimeToLiveRequest.getDefaultInstance()));
+    }
+
+    /// Short only if there is another member to try.
+    public static Duration probeTimeout(List<SnapshotDownload.Member> members) {
+        return members.size() == 1 ? CALL_TIMEOUT : LOGIN_TIMEOUT;
     }
 
     /// @param probe a call that needs a leader

@@ -21,9 +21,9 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class SlowCallLog {
     private static final Logger LOG = LoggerFactory.getLogger(SlowCallLog.class);
 
-    /// Methods that wait for other clients, for any time.
+    /// Methods that wait for other clients or another cluster, for any time.
     private static final Set<String> WAITING_METHODS =
-            Set.of("v3lockpb.Lock/Lock", "v3electionpb.Election/Campaign");
+            Set.of("v3lockpb.Lock/Lock", "v3electionpb.Election/Campaign", "lemepb.Follow/Promote");
 
     private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
 
