@@ -62,7 +62,6 @@ public final class MemberConnection implements AutoCloseable {
     /// @throws IOException with a line for each member, when none does
     static MemberConnection toFirstAvailable(List<SnapshotDownload.Member> members)
             throws IOException {
-
         return toFirstAvailable(
                 members,
                 channel ->
