@@ -117,7 +117,9 @@ record RuleCondition(
                                     : !value.isArray() || !value.isEmpty());
             case PRESENT -> ValidatedField.isPresent(value);
             case EQUALS ->
-                    operand.equals("true") ? value.asBoolean() : value.asText("").equals(operand);
+                    (operand.equals("true") && !value.isTextual())
+                            ? value.asBoolean()
+                            : value.asText("").equals(operand);
             case STARTS_WITH -> value.asText("").startsWith(operand);
             case ENDS_WITH -> value.asText("").endsWith(operand);
             case CONTAINS -> value.asText("").contains(operand);
