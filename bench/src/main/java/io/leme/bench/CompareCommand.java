@@ -77,16 +77,17 @@ record CompareCommand(CommandLine line) implements BenchCommand {
     }
 
     private ServerProgram program(String name, @Nullable String etcd) {
-        if (etcd != null) {
-            return ServerProgram.etcd(name, etcd);
-        }
         return switch (name) {
             case "leme" -> ServerProgram.leme(javaOptions());
             case "ceiling" -> ServerProgram.ceiling(javaOptions());
-            default ->
+            default -> {
+                if (etcd == null) {
                     throw new UsageException(
                             "a contender is leme, etcd, ceiling or a name from --etcd, not "
                                     + name);
+                }
+                yield ServerProgram.etcd(name, etcd);
+            }
         };
     }
 

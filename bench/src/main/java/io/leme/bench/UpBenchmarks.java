@@ -17,12 +17,14 @@ import io.leme.bench.report.TextTable;
 import io.leme.bench.workloads.DeploymentRun;
 import io.leme.bench.workloads.DeploymentRun.Times;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -90,9 +92,13 @@ record UpBenchmarks(CommandLine line) implements BenchCommand {
                         line.longNumber("--changes"),
                         line.number("--turnover"));
         var run = new HistoryRun(line.number("--warm-up"), line.number("--rounds"));
-        try (var temporary = DataDirectory.create(tempDirectory())) {
-            Path root = line.path("--keep").orElse(temporary.path()).toAbsolutePath();
-            var data = new HistoryDirectory(root, javaOptions());
+        try (var closer = new Closer()) {
+            Optional<Path> kept = line.path("--keep");
+            Path root =
+                    kept.isPresent()
+                            ? kept.get()
+                            : closer.add(DataDirectory.create(tempDirectory())).path();
+            var data = new HistoryDirectory(root.toAbsolutePath(), javaOptions());
             WrittenHistory history = data.prepare(plan, System.err::println);
             print(history, run.measure(data, history));
             return 0;

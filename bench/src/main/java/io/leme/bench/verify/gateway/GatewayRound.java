@@ -199,7 +199,10 @@ public record GatewayRound(
             long from = System.nanoTime();
 
             for (FaultyGateway each : gateways) {
-                each.server().awaitReady();
+                // One that has died since is a violation, which must not cost the round its checks.
+                if (!each.server().isReady()) {
+                    each.server().awaitReady();
+                }
                 if (!Polling.until(bound, () -> recording.servedSince(each.toString(), from))) {
                     recording.addViolation(
                             "liveness",
