@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds out which authority issued a certificate of the [PkiDirectory].
-public final class IssuerCheck {
+final class IssuerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerCheck.class);
 
     private IssuerCheck() {}

@@ -29,7 +29,8 @@ public abstract class ObjectController {
         this.client = context.clientOf(account);
         this.events = context.events(client, source);
         this.objects = context.informer(kind);
-        this.controller = context.controller(getClass().getSimpleName(), workers, this::syncKey);
+        this.controller =
+                context.controller(source + "/" + kind.resource(), workers, this::syncKey);
     }
 
     private void syncKey(NamespacedName key) {

@@ -12,7 +12,7 @@ import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +97,7 @@ final class FailureWriter {
     private void writeStatus(KubeObject pod, Failure failure) {
         ObjectNode condition =
                 Condition.of("PodScheduled", false, failure.reason(), failure.message());
-        ObjectNode status = Statuses.with(pod, observed(pod, condition), context.now());
+        ObjectNode status = StatusEdits.withCondition(pod, observed(pod, condition), context.now());
         if (failure.nominatedNode().isEmpty()) {
             status.remove("nominatedNodeName");
         } else {
@@ -115,7 +115,7 @@ final class FailureWriter {
     }
 
     private static ObjectNode observed(KubeObject pod, ObjectNode condition) {
-        return Statuses.observe(pod, condition.putNull("lastProbeTime"));
+        return StatusEdits.putObservedGeneration(pod, condition.putNull("lastProbeTime"));
     }
 
     /// Writes the nomination first, so that the room stays reserved after a restart.
@@ -144,11 +144,11 @@ final class FailureWriter {
     private boolean delete(KubeObject victim) {
         ObjectNode condition =
                 Condition.of(
-                        Statuses.DISRUPTION_TARGET,
+                        StatusEdits.DISRUPTION_TARGET,
                         true,
                         Preemption.REASON,
                         Scheduler.NAME + ": preempting to accommodate a higher priority pod");
-        ObjectNode patch = Statuses.patch(observed(victim, condition), context.now());
+        ObjectNode patch = StatusEdits.conditionPatch(observed(victim, condition), context.now());
         return client.patchIfPresent(victim, "status", patch).isPresent() && client.delete(victim);
     }
 }

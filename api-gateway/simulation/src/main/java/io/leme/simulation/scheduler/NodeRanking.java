@@ -209,9 +209,9 @@ final class NodeRanking {
         return Math.min(1, ((double) used + added) / size);
     }
 
-    /// Prefers nodes that already have the images of a pod. An image counts by its size and by the
-    /// share of the nodes that have it, so that a rare image does not draw all its pods to one
-    /// node.
+    /// ImageLocality: prefers nodes that already have the images of a pod. An image counts by its
+    /// size and by the share of the nodes that have it, so that a rare image does not draw all its
+    /// pods to one node.
     private long[] imageLocality(JsonNode podSpec, List<NodeInfo> nodes) {
         List<String> images = imagesOf(podSpec);
         if (images.stream().allMatch(image -> model.nodesWithImage(image) == 0)) {

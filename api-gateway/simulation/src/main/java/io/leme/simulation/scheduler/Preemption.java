@@ -7,7 +7,7 @@ import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.view.PreemptionPolicy;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import io.leme.simulation.scheduler.VictimSet.Victim;
 import io.leme.simulation.scheduler.filter.FilterChain;
 import io.leme.simulation.scheduler.filter.NodeRejection;
@@ -134,7 +134,7 @@ final class Preemption {
                 .filter(other -> other.terminating() && other.priority() < pod.priority())
                 .flatMap(other -> pods.get(other.key()).stream())
                 .anyMatch(other ->
-                        other.condition(Statuses.DISRUPTION_TARGET).reason().equals(REASON));
+                        other.condition(StatusEdits.DISRUPTION_TARGET).reason().equals(REASON));
     }
 
     /// Finds out which pods must leave a node so that a pod passes its filters. Each method undoes

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// structures in its schema, including those in lists and maps.
 ///
 /// Threads: any.
+///
+/// @param step returns whether the structure matches, which ends the visit
 public record StructureVisitor(
         BiPredicate<ObjectNode, ObjectSchema> step, @Nullable SettledParts settled) {
 

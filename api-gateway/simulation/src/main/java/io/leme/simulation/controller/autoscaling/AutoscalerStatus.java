@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 import java.util.List;
 
@@ -19,7 +19,7 @@ final class AutoscalerStatus {
         this.status = autoscaler.copyOfStatus();
         this.now = now;
         // Autoscalers have a generation from Kubernetes 1.37 on.
-        Statuses.observe(autoscaler, status);
+        StatusEdits.putObservedGeneration(autoscaler, status);
     }
 
     ObjectNode toJson() {
@@ -28,7 +28,7 @@ final class AutoscalerStatus {
 
     /// Notes the size of the target, and drops the metrics of the last evaluation.
     void observed(int replicas) {
-        Statuses.putCount(status, "currentReplicas", replicas);
+        StatusEdits.putCount(status, "currentReplicas", replicas);
         status.putNull("currentMetrics");
     }
 

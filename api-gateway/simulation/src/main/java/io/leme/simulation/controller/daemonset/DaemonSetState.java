@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.UpdateStrategy;
 import io.leme.simulation.controller.owner.CountOrPercent;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,11 +100,11 @@ record DaemonSetState(
                 .put("numberReady", pods.stream().filter(each -> each.asPod().isReady()).count())
                 .put("observedGeneration", set.generation());
         long updated = pods.stream().filter(template::isUpdated).count();
-        Statuses.putCount(status, "updatedNumberScheduled", updated);
-        Statuses.putCount(status, "numberAvailable", available);
-        Statuses.putCount(status, "numberUnavailable", wanted.size() - available);
-        Statuses.putCount(status, "collisionCount", collisionCount);
-        Statuses.keepConditions(status, set);
+        StatusEdits.putCount(status, "updatedNumberScheduled", updated);
+        StatusEdits.putCount(status, "numberAvailable", available);
+        StatusEdits.putCount(status, "numberUnavailable", wanted.size() - available);
+        StatusEdits.putCount(status, "collisionCount", collisionCount);
+        StatusEdits.keepConditions(status, set);
         return status;
     }
 }

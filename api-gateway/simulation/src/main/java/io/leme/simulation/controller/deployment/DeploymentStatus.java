@@ -7,7 +7,7 @@ import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
 import io.leme.simulation.informer.ApiFields;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -71,15 +71,15 @@ final class DeploymentStatus {
     void count(DeploymentRevisions revisions) {
         int available = revisions.sum(each -> each.count("availableReplicas"));
         status.put("observedGeneration", deployment.generation());
-        Statuses.putCount(status, "replicas", revisions.sum(each -> each.count("replicas")));
-        Statuses.putCount(
+        StatusEdits.putCount(status, "replicas", revisions.sum(each -> each.count("replicas")));
+        StatusEdits.putCount(
                 status,
                 "updatedReplicas",
                 revisions.current().map(each -> each.count("replicas")).orElse(0));
-        Statuses.putCount(
+        StatusEdits.putCount(
                 status, "readyReplicas", revisions.sum(each -> each.count("readyReplicas")));
-        Statuses.putCount(status, "availableReplicas", available);
-        Statuses.putCount(
+        StatusEdits.putCount(status, "availableReplicas", available);
+        StatusEdits.putCount(
                 status, "unavailableReplicas", revisions.sum(DeploymentRevision::size) - available);
         status.put("terminatingReplicas", revisions.sum(each -> each.count("terminatingReplicas")));
         boolean enough = available >= spec.minAvailable();

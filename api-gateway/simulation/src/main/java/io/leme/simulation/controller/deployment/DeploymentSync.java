@@ -112,7 +112,7 @@ final class DeploymentSync {
     /// available pods are given up only while `minAvailable` remain.
     private void roll() {
         if (revisions.current().isEmpty()) {
-            createCurrent(currentSize());
+            createCurrent(allowedCurrentSize());
         }
         if (revisions.current().isPresent()) {
             nextSizes().forEach(this::resize);
@@ -207,7 +207,7 @@ final class DeploymentSync {
     }
 
     /// The size that the current revision may have now, whether it exists or not.
-    private int currentSize() {
+    private int allowedCurrentSize() {
         int size = revisions.current().map(DeploymentRevision::size).orElse(0);
         int room = Math.max(0, spec.maxReplicas() - revisions.sum(DeploymentRevision::size));
         return Math.min(spec.replicas(), size + room);
@@ -216,7 +216,7 @@ final class DeploymentSync {
     /// Resizes the current revision if it can be, and otherwise shrinks the old ones.
     private List<RevisionSize> nextSizes() {
         DeploymentRevision current = revisions.current().orElseThrow();
-        int size = currentSize();
+        int size = allowedCurrentSize();
         return size != current.size()
                 ? List.of(new RevisionSize(current, size))
                 : shrinkOld(current);

@@ -16,7 +16,7 @@ import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -116,11 +116,11 @@ final class DeviceTaintEviction {
     private void evict(KubeObject pod) {
         ObjectNode condition =
                 Condition.of(
-                        Statuses.DISRUPTION_TARGET,
+                        StatusEdits.DISRUPTION_TARGET,
                         true,
                         "DeletionByDeviceTaintManager",
                         "Device Taint manager: deleting due to NoExecute taint");
-        ObjectNode patch = Statuses.patch(condition, context.now());
+        ObjectNode patch = StatusEdits.conditionPatch(condition, context.now());
         if (client.patchIfPresent(pod, "status", patch).isPresent() && client.delete(pod)) {
             events.normal(pod, "DeviceTaintManagerEviction", "Marking for deletion");
         }

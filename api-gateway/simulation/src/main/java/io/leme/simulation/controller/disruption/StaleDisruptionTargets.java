@@ -7,7 +7,7 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.Condition;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.ObjectController;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -33,7 +33,7 @@ final class StaleDisruptionTargets extends ObjectController {
     /// Whether the condition announces a deletion that has not begun. The reason
     /// `TerminationByKubelet` announces none, because a kubelet stops a pod without deleting it.
     private static boolean awaitsDeletion(KubeObject pod) {
-        Condition condition = pod.condition(Statuses.DISRUPTION_TARGET);
+        Condition condition = pod.condition(StatusEdits.DISRUPTION_TARGET);
         return condition.isTrue()
                 && !condition.reason().equals("TerminationByKubelet")
                 && pod.asPod().isActive();
@@ -46,15 +46,16 @@ final class StaleDisruptionTargets extends ObjectController {
 
     @Override
     protected void sync(KubeObject pod) {
-        Condition announced = pod.condition(Statuses.DISRUPTION_TARGET);
+        Condition announced = pod.condition(StatusEdits.DISRUPTION_TARGET);
         Instant staleAt = announced.since().orElse(Instant.EPOCH).plus(TIMEOUT);
         if (!awaitsDeletion(pod)) {
             forget(pod.key());
         } else if (!grace.lasts(pod.key(), announced.json())
                 && controller.dueOrRequeue(pod.key(), staleAt)) {
             ObjectNode reset =
-                    Statuses.observe(pod, Condition.of(Statuses.DISRUPTION_TARGET, false, "", ""));
-            client.updateStatus(pod, Statuses.with(pod, reset, context.now()));
+                    StatusEdits.putObservedGeneration(
+                            pod, Condition.of(StatusEdits.DISRUPTION_TARGET, false, "", ""));
+            client.updateStatus(pod, StatusEdits.withCondition(pod, reset, context.now()));
         }
     }
 }

@@ -9,7 +9,7 @@ import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
 import io.leme.simulation.informer.ApiFields;
 import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -219,7 +219,7 @@ final class JobStatusWriter {
 
         /// Kubernetes leaves out `active` when it is zero, but not the other two.
         synchronized void writeTo(ObjectNode status) {
-            Statuses.putCount(status, "active", active);
+            StatusEdits.putCount(status, "active", active);
             status.put("ready", ready).put("terminating", terminating);
         }
     }

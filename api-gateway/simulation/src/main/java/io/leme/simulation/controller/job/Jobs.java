@@ -46,7 +46,7 @@ final class Jobs {
 
     static ObjectNode newScheduled(KubeObject cronJob, ZonedDateTime scheduled) {
         JsonNode template = cronJob.spec().path("jobTemplate");
-        String name = name(cronJob, scheduled.toInstant());
+        String name = scheduledName(cronJob, scheduled.toInstant());
         ObjectNode job =
                 ApiKind.JOB.newObject(cronJob.namespace(), name, template, "labels", "annotations");
         job.withObject("/metadata/annotations")
@@ -58,10 +58,10 @@ final class Jobs {
     static Optional<Instant> scheduledTime(KubeObject cronJob, KubeObject job) {
         return job.annotation(NewJobs.SCHEDULED)
                 .flatMap(KubernetesTime::parse)
-                .filter(time -> name(cronJob, time).equals(job.name()));
+                .filter(time -> scheduledName(cronJob, time).equals(job.name()));
     }
 
-    private static String name(KubeObject cronJob, Instant scheduled) {
+    private static String scheduledName(KubeObject cronJob, Instant scheduled) {
         return cronJob.name() + "-" + TimeUnit.SECONDS.toMinutes(scheduled.getEpochSecond());
     }
 }

@@ -13,7 +13,7 @@ import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectController;
 import io.leme.simulation.informer.ObjectIndex;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -138,7 +138,7 @@ final class NodeLifecycleController extends ObjectController {
     private void markNotReady(KubeObject pod) {
         ObjectNode condition = pod.asPod().ready().json().deepCopy();
         condition.put("status", ConditionStatus.FALSE.text());
-        client.updateStatus(pod, Statuses.with(pod, condition, context.now()));
+        client.updateStatus(pod, StatusEdits.withCondition(pod, condition, context.now()));
         events.warning(pod, "NodeNotReady", "Node is not ready");
     }
 

@@ -8,7 +8,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 
 /// Changes to the status of a pod that is about to be deleted.
@@ -27,7 +27,7 @@ final class PodStatusPatch {
 
     /// Adds the condition by which a Job's failure policy tells a disruption from a fault.
     PodStatusPatch disrupted(String reason, String message, Instant now) {
-        String type = Statuses.DISRUPTION_TARGET;
+        String type = StatusEdits.DISRUPTION_TARGET;
         JsonNode before = pod.condition(type).json();
         if (!before.isMissingNode()) {
             status.putArray("conditions").add(before);

@@ -7,7 +7,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.Condition;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ final class ReplicaStatus {
         this.set = set;
         this.now = now;
         status.put("observedGeneration", set.generation());
-        Statuses.keepConditions(status, set);
+        StatusEdits.keepConditions(status, set);
         Condition.remove(status, FAILURE);
     }
 
@@ -33,7 +33,7 @@ final class ReplicaStatus {
     /// write of the status would start another attempt without a pause.
     void failed(String reason, ApiException refused) {
         if (set.condition(FAILURE).isTrue()) {
-            Statuses.keepConditions(status, set);
+            StatusEdits.keepConditions(status, set);
         } else {
             Condition.set(
                     status, Condition.of(FAILURE, true, reason, refused.status().message()), now);
@@ -55,9 +55,9 @@ final class ReplicaStatus {
             }
         }
         status.put("replicas", active.size());
-        Statuses.putCount(status, "fullyLabeledReplicas", labeled);
-        Statuses.putCount(status, "readyReplicas", ready);
-        Statuses.putCount(status, "availableReplicas", available);
+        StatusEdits.putCount(status, "fullyLabeledReplicas", labeled);
+        StatusEdits.putCount(status, "readyReplicas", ready);
+        StatusEdits.putCount(status, "availableReplicas", available);
         if (set.kind().equals(ApiKind.REPLICA_SET)) {
             status.put("terminatingReplicas", pods.terminating());
         }

@@ -12,7 +12,7 @@ import io.leme.simulation.controller.owner.SlowStart;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.ObjectController;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -162,12 +162,12 @@ public final class StatefulSetController extends ObjectController {
 
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         status.put("observedGeneration", set.object().generation()).put("replicas", pods.size());
-        Statuses.putCount(status, "readyReplicas", ready);
-        Statuses.putCount(status, "currentReplicas", countOfRevision(staying, current));
-        Statuses.putCount(status, "updatedReplicas", updated);
+        StatusEdits.putCount(status, "readyReplicas", ready);
+        StatusEdits.putCount(status, "currentReplicas", countOfRevision(staying, current));
+        StatusEdits.putCount(status, "updatedReplicas", updated);
         status.put("currentRevision", current).put("updateRevision", update);
         status.put("collisionCount", revisions.collisionCount());
-        Statuses.keepConditions(status, set.object());
+        StatusEdits.keepConditions(status, set.object());
         return status.put(
                 "availableReplicas",
                 pods.stream().filter(pod -> set.isAvailable(pod, now)).count());

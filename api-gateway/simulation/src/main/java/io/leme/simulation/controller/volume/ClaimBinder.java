@@ -40,7 +40,7 @@ final class ClaimBinder extends ObjectController {
                 ApiKind.VOLUME_CLAIM,
                 WORKERS,
                 VolumeBindings.ACCOUNT,
-                VolumeBindings.SOURCE);
+                VolumeBindings.EVENT_SOURCE);
         this.volumes = context.informer(ApiKind.VOLUME);
         Informer classes = context.informer(ApiKind.STORAGE_CLASS);
         this.provisioning =

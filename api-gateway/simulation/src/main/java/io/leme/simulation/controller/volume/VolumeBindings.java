@@ -13,7 +13,7 @@ import java.util.List;
 /// controllers share.
 final class VolumeBindings {
     static final String ACCOUNT = "persistent-volume-binder";
-    static final String SOURCE = "persistentvolume-controller";
+    static final String EVENT_SOURCE = "persistentvolume-controller";
 
     /// Volumes by `NAMESPACE/NAME` of the claim that they refer to.
     static final ObjectIndex VOLUMES_BY_CLAIM =

@@ -23,7 +23,12 @@ final class VolumeReclaimer extends ObjectController {
     private final Informer claims;
 
     VolumeReclaimer(ControllerContext context) {
-        super(context, ApiKind.VOLUME, WORKERS, VolumeBindings.ACCOUNT, VolumeBindings.SOURCE);
+        super(
+                context,
+                ApiKind.VOLUME,
+                WORKERS,
+                VolumeBindings.ACCOUNT,
+                VolumeBindings.EVENT_SOURCE);
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
     }
 

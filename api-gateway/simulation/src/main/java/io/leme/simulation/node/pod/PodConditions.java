@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -16,7 +16,7 @@ record PodConditions(KubeObject pod, PodStep step) {
 
     void set(String type, boolean holds, String reason, String message) {
         ObjectNode condition = Condition.of(type, holds, reason, message).putNull("lastProbeTime");
-        Statuses.observe(pod, condition);
+        StatusEdits.putObservedGeneration(pod, condition);
         Condition.set(step.status(), condition, step.now());
     }
 

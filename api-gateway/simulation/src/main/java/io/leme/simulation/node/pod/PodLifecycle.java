@@ -6,7 +6,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.PodPhase;
 import io.leme.simulation.informer.ApiFields;
-import io.leme.simulation.informer.Statuses;
+import io.leme.simulation.informer.StatusEdits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class PodLifecycle {
                 .put("reason", refusal.reason())
                 .put("message", "Pod was rejected: " + refusal.message())
                 .put("startTime", KubernetesTime.seconds(now));
-        Statuses.observe(pod, step.status());
+        StatusEdits.putObservedGeneration(pod, step.status());
         step.events().add(PodEvent.warning("", refusal.reason(), refusal.message()));
         return step;
     }
@@ -91,7 +91,7 @@ public final class PodLifecycle {
     }
 
     private void accept() {
-        Statuses.observe(pod, status);
+        StatusEdits.putObservedGeneration(pod, status);
         if (!status.has("startTime")) {
             status.put("startTime", KubernetesTime.seconds(step.now()));
         }
@@ -172,7 +172,7 @@ public final class PodLifecycle {
         status.put("reason", failure.reason()).put("message", failure.message());
         if (failure.reason().equals(PodEnding.EVICTED)) {
             conditions.set(
-                    Statuses.DISRUPTION_TARGET, true, "TerminationByKubelet", failure.message());
+                    StatusEdits.DISRUPTION_TARGET, true, "TerminationByKubelet", failure.message());
             step.notices().add(PodEvent.warning("", failure.reason(), failure.message()));
         } else {
             step.notices().add(PodEvent.normal("", failure.reason(), failure.message()));

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// The environment of a container's commands, from its spec and annotations. It has the variables
-/// with a value, and those from fields of the pod.
+/// with a value or from a field of the pod, the files, and the answers to commands.
 final class ContainerEnvironment {
     private static final int MAX_EXIT_CODE = 255;
 

@@ -6,11 +6,11 @@ import io.leme.machinery.view.Condition;
 import java.time.Instant;
 
 /// Edits of a status that several controllers need.
-public final class Statuses {
+public final class StatusEdits {
     /// The condition of a pod that is about to be deleted because of a disruption.
     public static final String DISRUPTION_TARGET = "DisruptionTarget";
 
-    private Statuses() {}
+    private StatusEdits() {}
 
     /// Omits a count that is not positive, as the server omits a zero, so that an unchanged status
     /// equals the stored one.
@@ -30,21 +30,21 @@ public final class Statuses {
     }
 
     /// Sets `observedGeneration` in a status or a condition, if the object has a generation.
-    public static ObjectNode observe(KubeObject object, ObjectNode target) {
+    public static ObjectNode putObservedGeneration(KubeObject object, ObjectNode target) {
         return object.generation() > 0
                 ? target.set("observedGeneration", object.metadata().get("generation"))
                 : target;
     }
 
     /// A copy of the status of an object, with a condition set.
-    public static ObjectNode with(KubeObject object, ObjectNode condition, Instant now) {
+    public static ObjectNode withCondition(KubeObject object, ObjectNode condition, Instant now) {
         ObjectNode status = object.copyOfStatus();
         Condition.set(status, condition, now);
         return status;
     }
 
     /// A strategic merge patch that sets a condition.
-    public static ObjectNode patch(ObjectNode condition, Instant now) {
+    public static ObjectNode conditionPatch(ObjectNode condition, Instant now) {
         ObjectNode patch = condition.objectNode();
         Condition.set(patch.putObject("status"), condition, now);
         return patch;
