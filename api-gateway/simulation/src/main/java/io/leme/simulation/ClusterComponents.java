@@ -7,14 +7,18 @@ import io.leme.machinery.clock.ClusterClock;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
 import io.leme.simulation.backend.ServiceBackends;
 import io.leme.simulation.config.GatewayFacilities;
+import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.simulation.config.WorkerSettings;
 import io.leme.simulation.controller.autoscaling.AutoscalerController;
 import io.leme.simulation.controller.certificate.CertificateControllers;
+import io.leme.simulation.controller.certificate.WorkerInstaller;
 import io.leme.simulation.controller.daemonset.DaemonSetController;
 import io.leme.simulation.controller.deployment.DeploymentController;
 import io.leme.simulation.controller.device.ResourceClaimControllers;
@@ -27,6 +31,7 @@ import io.leme.simulation.controller.nodelifecycle.NodeControllers;
 import io.leme.simulation.controller.replicaset.ReplicaSetController;
 import io.leme.simulation.controller.statefulset.StatefulSetController;
 import io.leme.simulation.controller.time.TimeScaleController;
+import io.leme.simulation.controller.volume.AttachDetachController;
 import io.leme.simulation.controller.volume.VolumeControllers;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informers;
@@ -34,15 +39,18 @@ import io.leme.simulation.network.IngressAddresses;
 import io.leme.simulation.network.LoadBalancerController;
 import io.leme.simulation.network.PodServers;
 import io.leme.simulation.network.ServiceProxy;
+import io.leme.simulation.node.PodRanges;
 import io.leme.simulation.node.SimulatedNodes;
 import io.leme.simulation.node.UsageMetrics;
 import io.leme.simulation.node.volume.SimulatedProvisioner;
 import io.leme.simulation.scheduler.Scheduler;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 
-/// The running controller manager, scheduler and simulated nodes.
+/// The running controller manager, scheduler and, in a simulation, nodes.
 public final class ClusterComponents implements AutoCloseable {
     private static final Duration IDLE_POLL = Duration.ofMillis(2);
 
@@ -91,13 +99,48 @@ public final class ClusterComponents implements AutoCloseable {
     public void start(SimulationSettings settings, PodServers servers) throws InterruptedException {
         TimeScaleController.register(root, thread, settings.timeScale());
         Standby.register(
-                root, "kube-controller-manager", context -> addControllers(context, settings));
+                root,
+                "kube-controller-manager",
+                context -> {
+                    addControllers(context, /* simulated= */ true);
+                    CertificateControllers.register(
+                            context, settings.signer(), settings.network().clusterCidr());
+                });
         Standby.register(root, "kube-scheduler", Scheduler::register);
         SimulatedNodes.register(nodes, settings);
         SimulatedProvisioner.register(nodes);
         addNetwork(settings, servers);
         root.start();
         nodes.start();
+    }
+
+    /// What a simulation has left that rules out [#startForWorkers].
+    public List<String> simulatedState() {
+        return WorkerInstaller.simulatedState(root);
+    }
+
+    /// Starts the components for real nodes, and none that simulates.
+    ///
+    /// Those that a node needs to join never stand by, because kube-controller-manager runs its own
+    /// only with flags and keys.
+    ///
+    /// @return opens when the objects for joining and the add-ons exist
+    public CountDownLatch startForWorkers(
+            WorkerSettings settings, IdentityFiles signer, JoinCredentials join)
+            throws InterruptedException {
+        Standby.register(
+                root,
+                "kube-controller-manager",
+                context -> {
+                    addControllers(context, /* simulated= */ false);
+                    AttachDetachController.register(context);
+                });
+        Standby.register(root, "kube-scheduler", Scheduler::register);
+        CertificateControllers.registerIssuers(root, Optional.of(signer));
+        PodRanges.register(root, settings.clusterCidr());
+        CountDownLatch installed = WorkerInstaller.register(root, settings, join);
+        root.start();
+        return installed;
     }
 
     private void addNetwork(SimulationSettings settings, PodServers servers) {
@@ -115,7 +158,7 @@ public final class ClusterComponents implements AutoCloseable {
     }
 
     /// The controllers that kube-controller-manager replaces.
-    private static void addControllers(ControllerContext context, SimulationSettings settings) {
+    private static void addControllers(ControllerContext context, boolean simulated) {
         DeploymentController.register(context);
         ReplicaSetController.register(context);
         StatefulSetController.register(context);
@@ -124,12 +167,10 @@ public final class ClusterComponents implements AutoCloseable {
         CronJobController.register(context);
         EndpointControllers.register(context);
         DisruptionController.register(context);
-        AutoscalerController.register(context);
-        NodeControllers.register(context);
+        AutoscalerController.register(context, simulated);
+        NodeControllers.register(context, simulated);
         VolumeControllers.register(context);
         ResourceClaimControllers.register(context);
-        CertificateControllers.register(
-                context, settings.signer(), settings.network().clusterCidr());
     }
 
     /// Whether no component has work to do now.

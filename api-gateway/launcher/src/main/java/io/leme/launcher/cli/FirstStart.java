@@ -31,6 +31,8 @@ final class FirstStart implements AutoCloseable {
         }
         // A start that was killed while it read a backup has left it.
         Files.deleteIfExists(data.backupMarker());
+        // That of a store that has been removed.
+        Files.deleteIfExists(data.workersMarker());
         return new FirstStart(
                 Stream.of(data.store(), data.backupMarker(), data.encryption())
                         .filter(FirstStart::isAbsent)

@@ -10,19 +10,25 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// Checks that all ports are free before anything is started, so that the operator gets one error
 /// for all occupied ports and no partial start.
 final class PortCheck {
     private PortCheck() {}
 
-    /// @param host to listen on
+    static void require(String host, Map<String, Integer> portsByFlag) {
+        require(_ -> host, portsByFlag);
+    }
+
+    /// @param hostOfFlag gives the host on which each port is opened
     /// @param portsByFlag in the order of the message; port 0 means any free port
     /// @throws UsageException naming each unavailable port and its flag
-    static void require(String host, Map<String, Integer> portsByFlag) {
+    static void require(UnaryOperator<String> hostOfFlag, Map<String, Integer> portsByFlag) {
         List<String> problems = new ArrayList<>();
         Map<Integer, String> flagsByPort = new HashMap<>();
         portsByFlag.forEach((flag, port) -> {
+            String host = hostOfFlag.apply(flag);
             String other = flagsByPort.put(port, flag);
             if (port != 0 && other != null) {
                 problems.add("%s and %s both name port %s".formatted(other, flag, port));

@@ -3,10 +3,13 @@ package io.leme.launcher.cli;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.machinery.meta.KubernetesTime;
+import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The text that `leme up` prints when it is ready: addresses, files and the next commands.
 final class UpBanner {
@@ -15,7 +18,11 @@ final class UpBanner {
     private UpBanner() {}
 
     static String text(
-            UpSettings settings, UpEndpoints endpoints, GatewayServer gateway, Duration took) {
+            UpSettings settings,
+            UpEndpoints endpoints,
+            GatewayServer gateway,
+            Optional<JoinCredentials> join,
+            Duration took) {
         var data = settings.data();
         String dataDirectoryFlag =
                 settings.dataDirectoryGiven()
@@ -29,7 +36,7 @@ final class UpBanner {
           kubeconfig      %s
           data directory  %s%s%s
 
-        In another shell:
+        %sIn another shell:
           eval "$(%s env%s)"
           curl -K "$LEME_CURL" "$LEME_URL/version"
           kubectl get %s
@@ -49,9 +56,26 @@ final class UpBanner {
                         settings.inMemory() ? " (in memory, deleted at the end)" : "",
                         settings.cluster().map(UpBanner::nodes).orElse("")
                                 + limits(settings.api().activity()),
+                        join.map(UpBanner::joining).orElse(""),
                         launcher(),
                         dataDirectoryFlag,
-                        settings.cluster().isPresent() ? "nodes" : "namespaces");
+                        settings.cluster().isPresent() || join.isPresent()
+                                ? "nodes"
+                                : "namespaces");
+    }
+
+    private static String joining(JoinCredentials join) {
+        return """
+        On each worker, as root:
+
+          %s
+
+        The token expires at %s, or with the next start. To make another:
+
+          kubeadm token create --print-join-command
+
+        """
+                .formatted(join.command(), KubernetesTime.seconds(join.expiry()));
     }
 
     private static String limits(Activity activity) {

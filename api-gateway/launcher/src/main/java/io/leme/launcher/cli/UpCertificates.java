@@ -53,8 +53,11 @@ public record UpCertificates(
     /// @param listenHost host of the ports; certificates name it beside the names of this machine
     /// @param hasToken whether the operator uses a token at the gateway. Then only etcd's clients
     ///   read the certificate, and they support the keys that take no time to generate.
-    static UpCertificates prepare(PkiDirectory keys, String listenHost, boolean hasToken) {
+    /// @param advertised further addresses of the gateway
+    static UpCertificates prepare(
+            PkiDirectory keys, String listenHost, boolean hasToken, String... advertised) {
         List<String> hosts = hosts(listenHost);
+        List<String> served = Stream.concat(hosts.stream(), Stream.of(advertised)).toList();
         CertificateProfile admin =
                 hasToken
                         ? CertificateProfile.client(ADMIN_NAME, MASTERS)
@@ -64,7 +67,7 @@ public record UpCertificates(
                 keys.identity(
                         "server",
                         CertificateProfile.server(
-                                "leme", withServiceNames(hosts, ServiceNetwork.STANDARD))),
+                                "leme", withServiceNames(served, ServiceNetwork.STANDARD))),
                 keys.identity("peer", CertificateProfile.peer("leme-peer", hosts)),
                 keys.identity("gateway", CertificateProfile.client(GATEWAY_NAME)),
                 serviceAccounts(keys),
@@ -73,7 +76,7 @@ public record UpCertificates(
 
     /// The key that signs service account tokens. Its certificate only carries the public key.
     static IdentityFiles serviceAccounts(PkiDirectory keys) {
-        return keys.identity(
+        return keys.signingKey(
                 "service-accounts", CertificateProfile.client("leme-service-accounts"));
     }
 

@@ -15,14 +15,20 @@ import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.server.StartupException;
 import io.leme.launcher.cluster.SimulatedCluster;
 import io.leme.launcher.cluster.SimulationApi;
+import io.leme.launcher.cluster.WorkerCluster;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.simulation.config.WorkerSettings;
 import io.leme.store.MemoryDirectory;
 import io.leme.store.StoreServer;
 import java.io.IOException;
@@ -85,8 +91,7 @@ public final class UpCommand implements CommandRunner.Command {
             PkiDirectory folder =
                     PkiDirectory.open(
                             settings.data().keys(), Clock.systemUTC(), new SecureRandom());
-            UpCertificates keys =
-                    UpCertificates.prepare(folder, settings.host(), token.isPresent());
+            UpCertificates keys = certificates(folder, settings);
 
             FrontProxyKeys proxy = FrontProxyKeys.in(settings.data().keys());
 
@@ -104,18 +109,13 @@ public final class UpCommand implements CommandRunner.Command {
                             url(settings, gateway.address().getPort()));
             var kubeconfig =
                     new Kubeconfig(endpoints.gateway(), keys.authority(), keys.admin(), token);
-            closer.add(
-                    PeriodicTask.start(
-                            "key-renewal",
-                            UpCertificates.RENEWAL,
-                            () -> {
-                                folder.renew();
-                                proxy.renew();
-                                kubeconfig.writeTo(settings.data().kubeconfig());
-                            }));
+            closer.add(renewal(folder, proxy, kubeconfig, settings.data()));
             owner.accept(closer);
+            Optional<JoinCredentials> join = Optional.empty();
             if (settings.follows()) {
                 closer.add(new GatewayRestarter(gateway, store)).serve();
+            } else if (settings.workers().isPresent()) {
+                join = Optional.of(serveWorkers(gateway, settings, keys));
             } else {
                 serve(gateway, settings, progress);
             }
@@ -123,7 +123,7 @@ public final class UpCommand implements CommandRunner.Command {
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
             kubeconfig.writeTo(settings.data().kubeconfig());
-            out.print(UpBanner.text(settings, endpoints, gateway, progress.elapsed()));
+            out.print(UpBanner.text(settings, endpoints, gateway, join, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());
             WarmUp.startIfEnabled(schemas.join(), closer);
@@ -131,6 +131,26 @@ public final class UpCommand implements CommandRunner.Command {
             closer.close();
             throw e;
         }
+    }
+
+    private static UpCertificates certificates(PkiDirectory folder, UpSettings settings) {
+        String[] advertised = settings.api().advertisedAddress().stream().toArray(String[]::new);
+        return UpCertificates.prepare(folder, settings.host(), settings.inMemory(), advertised);
+    }
+
+    private static PeriodicTask renewal(
+            PkiDirectory folder,
+            FrontProxyKeys proxy,
+            Kubeconfig kubeconfig,
+            UpDataDirectory data) {
+        return PeriodicTask.start(
+                "key-renewal",
+                UpCertificates.RENEWAL,
+                () -> {
+                    folder.renew();
+                    proxy.renew();
+                    kubeconfig.writeTo(data.kubeconfig());
+                });
     }
 
     private static void writeCurlConfig(UpSettings settings, UpCertificates keys)
@@ -143,7 +163,9 @@ public final class UpCommand implements CommandRunner.Command {
     private static FirstStart claim(UpSettings settings, Closer closer) throws IOException {
         AtomicFiles.createFolder(settings.data().root());
         closer.add(DirectoryLock.acquire(settings.data().lock()));
-        PortCheck.require(settings.host(), ports(settings));
+        PortCheck.require(
+                flag -> flag.equals("--secure-port") ? settings.gateway().host() : settings.host(),
+                ports(settings));
         return closer.add(FirstStart.in(settings.data()));
     }
 
@@ -181,6 +203,32 @@ public final class UpCommand implements CommandRunner.Command {
         cluster.components().awaitIdle(NODES_WAIT);
     }
 
+    private static JoinCredentials serveWorkers(
+            GatewayServer gateway, UpSettings settings, UpCertificates keys)
+            throws IOException, InterruptedException {
+        UpDataDirectory data = settings.data();
+        WorkerSettings workers = settings.workers().orElseThrow();
+        WorkerCluster cluster = WorkerCluster.servedBy(gateway);
+        if (!Files.exists(data.workersMarker())) {
+            List<String> simulated = cluster.components().simulatedState();
+            if (!simulated.isEmpty()) {
+                throw new StartupException(
+                        "--workers: the cluster in %s has %s; name a new --data-dir"
+                                .formatted(data.root(), String.join(" and ", simulated)));
+            }
+            AtomicFiles.writePublic(data.workersMarker(), "");
+        }
+        var join =
+                JoinCredentials.create(
+                        workers.address() + ":" + gateway.address().getPort(),
+                        PemFiles.certificates(keys.authority()).getFirst(),
+                        Clock.systemUTC().instant().plus(workers.tokenTtl()),
+                        new SecureRandom());
+        cluster.start(workers, SignerKeys.in(data.keys()).authority(), join);
+        cluster.components().awaitIdle(NODES_WAIT);
+        return join;
+    }
+
     private static Map<String, Integer> ports(UpSettings settings) {
         Map<String, Integer> ports = new LinkedHashMap<>();
         ports.put("--secure-port", settings.gatewayPort());
@@ -211,7 +259,7 @@ public final class UpCommand implements CommandRunner.Command {
             FrontProxyKeys proxy,
             StoreServer store) {
         return new ServerSettings(
-                new InetSocketAddress(settings.host(), settings.gatewayPort()),
+                new InetSocketAddress(settings.gateway().host(), settings.gatewayPort()),
                 new StoreAccess(
                         List.of(store.openInProcess(UpCertificates.GATEWAY_NAME)),
                         Optional.empty(),
@@ -223,7 +271,8 @@ public final class UpCommand implements CommandRunner.Command {
                                 SignerKeys.clientAuthorities(
                                         settings.data().keys(),
                                         keys.authority(),
-                                        settings.cluster().isPresent())),
+                                        settings.cluster().isPresent()
+                                                || settings.workers().isPresent())),
                         settings.tokens(),
                         TokenKeyFiles.of(keyPair(keys.serviceAccounts())),
                         Optional.of(keys.authority()),

@@ -47,9 +47,7 @@ public record SimulatedCluster(
     private static SimulatedCluster attach(
             ServedApi api, ClusterClock clock, SimulationSettings settings) {
         ClusterComponents.restoreTime(api, clock);
-        var facilities =
-                new GatewayFacilities(api.features(), api.aggregated(), new LazyDeviceMatcher());
-        var components = new ClusterComponents(api, api.memory(), clock, facilities);
+        ClusterComponents components = components(api, clock);
         var seal = LocalPortSeal.of(settings);
         LocalPorts localPorts = components.localPorts(seal);
         return new SimulatedCluster(
@@ -58,6 +56,12 @@ public record SimulatedCluster(
                 new SimulationApi(api, clock),
                 components.services(localPorts, settings.strict()),
                 new LocalPortPlugin(api.authorizer(), seal));
+    }
+
+    static ClusterComponents components(ServedApi api, ClusterClock clock) {
+        var facilities =
+                new GatewayFacilities(api.features(), api.aggregated(), new LazyDeviceMatcher());
+        return new ClusterComponents(api, api.memory(), clock, facilities);
     }
 
     /// Starts the cluster's components.

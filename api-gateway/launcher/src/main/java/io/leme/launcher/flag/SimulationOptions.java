@@ -19,7 +19,10 @@ final class SimulationOptions {
     static Optional<SimulationSettings> settings(CommandLine line) {
         if (!line.isGiven("--nodes")) {
             line.need("--nodes", "--pod-start-delay", "--time-scale", "--strict-simulation");
-            line.need("--nodes", "--cluster-cidr", "--proxy", "--proxy-annotated");
+            line.need("--nodes", "--proxy", "--proxy-annotated");
+            if (line.isGiven("--cluster-cidr") && !line.isOn("--workers")) {
+                line.problem("--cluster-cidr needs --nodes or --workers");
+            }
             return Optional.empty();
         }
         Duration delay = line.duration("--pod-start-delay");
@@ -50,7 +53,7 @@ final class SimulationOptions {
         return annotated ? NetworkSettings.ProxyMode.ANNOTATED : NetworkSettings.ProxyMode.OFF;
     }
 
-    private static Optional<IpNetwork> clusterCidr(String text, int nodes, CommandLine line) {
+    static Optional<IpNetwork> clusterCidr(String text, int nodes, CommandLine line) {
         Optional<IpNetwork> network =
                 IpNetwork.parse(text).map(IpNetwork::masked).filter(SimulationOptions::isUsable);
         if (network.isPresent()) {

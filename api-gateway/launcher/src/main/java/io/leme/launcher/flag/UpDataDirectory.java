@@ -44,6 +44,15 @@ public record UpDataDirectory(Path root) {
         return Files.exists(backupMarker()) && Files.exists(store());
     }
 
+    /// Exists if the store has served real nodes.
+    public Path workersMarker() {
+        return root.resolve("workers");
+    }
+
+    boolean hasWorkers() {
+        return Files.exists(workersMarker()) && Files.exists(store());
+    }
+
     /// Kubeconfig for `kubectl`.
     public Path kubeconfig() {
         return root.resolve("kubeconfig");

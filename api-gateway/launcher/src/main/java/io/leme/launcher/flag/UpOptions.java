@@ -6,6 +6,7 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.simulation.config.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +31,19 @@ final class UpOptions {
             line.warn("KUBECONFIG can't name a path with a colon: give kubectl --kubeconfig");
         }
         Optional<SimulationSettings> cluster = SimulationOptions.settings(line);
+        Optional<WorkerSettings> workers = WorkerOptions.settings(line);
+        if (!inMemory) {
+            checkEarlierUse(line, data);
+        }
+        ApiSettings api = api(line, backup || follows, cluster.isPresent());
         EncryptionSettings encryption = StoreOptions.encryption(line);
         if (line.isOn("--encrypt-secrets") && encryption.file().isPresent()) {
             line.problem("--encrypt-secrets and --encryption-provider-config exclude each other");
         }
         var gateway =
                 new UpSettings.Gateway(
-                        api(line, backup || follows, cluster.isPresent()),
+                        WorkerOptions.gatewayHost(line),
+                        workers.map(each -> WorkerOptions.api(line, api, each)).orElse(api),
                         StoreOptions.prefix(line),
                         encryption,
                         line.isOn("--encrypt-secrets"),
@@ -58,12 +65,28 @@ final class UpOptions {
                 inMemory,
                 line.isOn("--exit-on-stdin-close"),
                 cluster,
+                workers,
                 cluster.isPresent() || line.isOn("--simulation-api"),
                 from,
                 follows,
                 storeFlags(line),
                 gateway,
                 line.warnings());
+    }
+
+    private static void checkEarlierUse(CommandLine line, UpDataDirectory data) {
+        if (line.isOn("--workers") && data.holdsBackup()) {
+            line.problem(
+                    "--workers: "
+                            + data.root()
+                            + " was made by --from; use 'leme snapshot restore --up-data-dir'");
+        }
+        if (line.isGiven("--nodes") && data.hasWorkers()) {
+            line.problem(
+                    "--nodes: "
+                            + data.root()
+                            + " has run with --workers, and simulated nodes would take its pods");
+        }
     }
 
     private static boolean follows(CommandLine line) {

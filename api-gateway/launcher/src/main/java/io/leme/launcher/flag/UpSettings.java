@@ -9,6 +9,7 @@ import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.simulation.config.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ import java.util.Set;
 /// @param data directory of all files
 /// @param dataDirectoryGiven whether the operator named the directory, and has to name it to `leme
 ///   env` too
-/// @param host that all ports listen on
+/// @param host that the store's ports listen on
 /// @param clientPort of the store, for clients; like the others, 0 means any free port
 /// @param peerPort of the store, for other members
 /// @param gatewayPort of the gateway
@@ -29,6 +30,7 @@ import java.util.Set;
 /// @param inMemory whether the data is in memory and ends with the process
 /// @param exitsWithInput whether the process ends with its standard input
 /// @param cluster controllers, scheduler and simulated nodes; empty to run none
+/// @param workers controllers, scheduler and add-ons for real nodes; empty with `cluster`
 /// @param simulationApi whether the group `simulation.leme.io` is served
 /// @param from backup of which the store is made; empty to go on with the data directory
 /// @param follows whether the store is a live copy of another one
@@ -48,6 +50,7 @@ public record UpSettings(
         boolean inMemory,
         boolean exitsWithInput,
         Optional<SimulationSettings> cluster,
+        Optional<WorkerSettings> workers,
         boolean simulationApi,
         Optional<UpBackup> from,
         boolean follows,
@@ -62,9 +65,11 @@ public record UpSettings(
 
     /// The settings that `leme gateway` has too.
     ///
+    /// @param host that it listens on
     /// @param prefix of all keys in the store
     /// @param makesKey whether to generate a key for secrets
     public record Gateway(
+            String host,
             ApiSettings api,
             String prefix,
             EncryptionSettings encryption,
@@ -93,6 +98,7 @@ public record UpSettings(
                 inMemory,
                 exitsWithInput,
                 cluster,
+                workers,
                 simulationApi,
                 from,
                 follows,

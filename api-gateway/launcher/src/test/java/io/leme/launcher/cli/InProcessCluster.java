@@ -6,6 +6,7 @@ import io.leme.launcher.process.RawClient;
 import io.leme.launcher.process.SharedKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.List;
 public final class InProcessCluster implements AutoCloseable {
     private final Closer closer = new Closer();
     private final RawClient client;
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     /// @param data its data directory
     public InProcessCluster(Path data, String... flags) throws Exception {
@@ -27,9 +29,13 @@ public final class InProcessCluster implements AutoCloseable {
                                 "--peer-port=0"));
         all.addAll(List.of(flags));
         SharedKeys.in(data.resolve("pki"));
-        var out = new PrintStream(new ByteArrayOutputStream());
+        var out = new PrintStream(output);
         new UpCommand(out, out, closer::add).run(UpSettings.commandLine(all));
         client = closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
+    }
+
+    String banner() {
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     /// Of the administrator.

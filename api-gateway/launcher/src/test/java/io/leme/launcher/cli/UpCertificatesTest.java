@@ -12,7 +12,10 @@ import java.security.SecureRandom;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +60,25 @@ class UpCertificatesTest {
         String made = Files.readString(now.server().certificate());
         var _ = UpCertificates.prepare(open(), "127.0.0.1", /* hasToken= */ true);
         assertThat(Files.readString(now.server().certificate())).as("made once").isEqualTo(made);
+    }
+
+    @Test
+    void aRenewalKeepsTheKeyOfServiceAccountTokens() throws Exception {
+        var now = new AtomicReference<>(Instant.now());
+        PkiDirectory directory = PkiDirectory.open(folder, now::get, new SecureRandom());
+        UpCertificates keys =
+                UpCertificates.prepare(directory, "127.0.0.1", /* hasToken= */ true, "192.0.2.1");
+        IdentityFiles kubelets = UpCertificates.kubeletClient(directory);
+        String tokenKey = Files.readString(keys.serviceAccounts().key());
+
+        now.set(now.get().plus(Duration.ofDays(400)));
+        directory.renew();
+
+        for (IdentityFiles each : List.of(keys.server(), keys.admin(), kubelets)) {
+            assertThat(each.read().certificate().getNotAfter()).isAfter(now.get());
+        }
+        assertThat(names(keys.server())).contains("192.0.2.1");
+        assertThat(UpCertificates.serviceAccounts(directory).key()).hasContent(tokenKey);
     }
 
     private PkiDirectory open() {

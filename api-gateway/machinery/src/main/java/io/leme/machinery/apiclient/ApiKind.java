@@ -41,6 +41,7 @@ public record ApiKind(String group, String version, String kind, String resource
     public static final ApiKind LEASE = v1("coordination.k8s.io", "Lease", "leases");
     public static final ApiKind STORAGE_CLASS =
             v1("storage.k8s.io", "StorageClass", "storageclasses");
+    public static final ApiKind CSI_DRIVER = v1("storage.k8s.io", "CSIDriver", "csidrivers");
     public static final ApiKind SIGNING_REQUEST =
             v1("certificates.k8s.io", "CertificateSigningRequest", "certificatesigningrequests");
     public static final ApiKind ROLE = v1(RBAC, "Role", "roles");

@@ -13,5 +13,8 @@ public final class SimulationKeys {
     /// The value of [#NODE_STATE] with which a node writes nothing.
     public static final String SILENT = "silent";
 
+    /// The CSI driver of simulated volumes.
+    public static final String VOLUME_DRIVER = "volumes.simulation.leme.io";
+
     private SimulationKeys() {}
 }

@@ -69,8 +69,7 @@ public final class PkiDirectory {
     /// valid.
     public IdentityFiles identity(String name, CertificateProfile profile) {
         requested.put(name, profile);
-        IdentityFiles files =
-                new IdentityFiles(folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
+        IdentityFiles files = files(name);
         Optional<String> fault = fault(files, profile);
         if (fault.isEmpty()) {
             return files;
@@ -81,6 +80,25 @@ public final class PkiDirectory {
         }
         write(files, authority.issue(profile, clock.instant()));
         return files;
+    }
+
+    /// Like [#identity], for a certificate that only carries a public key. It is never renewed,
+    /// because all that the old key has signed would become invalid.
+    public IdentityFiles signingKey(String name, CertificateProfile profile) {
+        IdentityFiles files = files(name);
+        try {
+            files.readPair();
+        } catch (PkiException unusable) {
+            if (Files.exists(files.certificate())) {
+                LOG.info("Replacing {}: {}", files.key(), unusable.getMessage());
+            }
+            write(files, authority.issue(profile, clock.instant()));
+        }
+        return files;
+    }
+
+    private IdentityFiles files(String name) {
+        return new IdentityFiles(folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
     }
 
     /// Renews all requested identities that expire soon. Their users have to read the files again.

@@ -35,4 +35,11 @@ public record Taint(String key, String value, String effect) {
     public boolean evicts() {
         return has(TaintEffect.NO_EXECUTE);
     }
+
+    /// Whether an administrator has declared that a node, which is not ready, is switched off.
+    public static boolean isOutOfService(KubeObject node) {
+        return !node.asNode().ready().isTrue()
+                && ofNode(node).stream()
+                        .anyMatch(each -> each.key().equals("node.kubernetes.io/out-of-service"));
+    }
 }

@@ -24,7 +24,7 @@ import java.util.Optional;
 /// Simulated nodes get theirs by [#addTo], with a write that they make anyway.
 ///
 /// Threads: any.
-final class PodRanges {
+public final class PodRanges {
     private static final long RANGE_SIZE =
             1L << (Integer.SIZE - NetworkSettings.NODE_PREFIX_LENGTH);
 
@@ -47,7 +47,7 @@ final class PodRanges {
     }
 
     /// @param clusterCidr empty to give nodes no ranges
-    static PodRanges register(ControllerContext context, Optional<IpNetwork> clusterCidr) {
+    public static PodRanges register(ControllerContext context, Optional<IpNetwork> clusterCidr) {
         var self =
                 new PodRanges(context, clusterCidr.map(Ipv4Range::of).orElse(new Ipv4Range(0, 0)));
         if (clusterCidr.isPresent()) {

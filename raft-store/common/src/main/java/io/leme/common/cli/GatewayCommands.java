@@ -72,6 +72,7 @@ public final class GatewayCommands {
             Port 0 selects a free port.
             $ leme up
             $ leme up --in-memory --nodes 3
+            $ leme up --workers
             $ leme up --from s3://backups/prod --at 14:05
             $ leme up --follow https://10.0.0.1:2379 --follow-cacert ca.crt
             * --data-dir DIR  Directory for all data (default: ./leme-data).
@@ -86,6 +87,16 @@ public final class GatewayCommands {
                 Generate a key in the data directory, and encrypt secrets with it from now on.
             --max-storage-format N = 0  Highest storage format, so that an earlier release can open
                 the data; 0 is the latest.
+            # Real nodes
+            * --workers  Also run controllers and a scheduler, install kube-proxy and CoreDNS, and
+                print a 'kubeadm join' command. The Kubernetes API then listens on all addresses
+                unless --bind-address is given, and --enable-aggregator-routing is on.
+            --advertise-address IP  Address at which nodes and pods reach the Kubernetes API
+                (default: --bind-address, or that of the default route).
+            --cluster-cidr CIDR = 240.0.0.0/11  Pod network, of which each real or simulated node
+                gets a /24. If empty, nodes get no range. With --workers, 10.244.0.0/16.
+            --image-repository REPOSITORY  Source of the add-ons' images (default: kubeadm's).
+            --token-ttl DURATION = 24h  Lifetime of the token in the printed command.
             # Simulation (all but --simulation-api require --nodes)
             * --nodes N  Also run controllers, a scheduler and N simulated nodes.
             --pod-start-delay DURATION = 0s  Time that the containers of a pod take to start.
@@ -93,8 +104,6 @@ public final class GatewayCommands {
                 Speed up time while the cluster only waits, as for cron jobs, TTLs and backoffs.
             --strict-simulation  Do not emulate the work of containers, such as writing a Secret or
                 serving a webhook.
-            --cluster-cidr CIDR = 240.0.0.0/11
-                Pod network, of which each node gets a /24. If empty, nodes get no range.
             --proxy  Serve node ports and load balancers on the loopback interface.
             --proxy-annotated  Like --proxy, but on free ports, and only for Services annotated with
                 simulation.leme.io/listen=true.

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.NodeView;
 import io.leme.machinery.view.PodView;
@@ -41,7 +39,9 @@ record ObjectTargets(
     /// @throws ApiException NotFound if there is no such node
     Kubelet kubelet(String nodeName) {
         ObjectNode node = get("nodes", new NamespacedName("", nodeName));
-        return isSimulated(node) ? simulated(nodeName) : RealKubelet.of(node, backends);
+        return simulated(node)
+                .map(Kubelet.class::cast)
+                .orElseGet(() -> RealKubelet.of(node, backends));
     }
 
     /// Empty unless the pod is on a simulated node.
@@ -50,19 +50,11 @@ record ObjectTargets(
         if (nodeName.isEmpty()) {
             return Optional.empty();
         }
-        return find("nodes", new NamespacedName("", nodeName))
-                .filter(ObjectTargets::isSimulated)
-                .map(_ -> simulated(nodeName));
+        return find("nodes", new NamespacedName("", nodeName)).flatMap(this::simulated);
     }
 
-    private static boolean isSimulated(ObjectNode node) {
-        return new NodeView(node).isSimulated();
-    }
-
-    private SimulatedKubelet simulated(String nodeName) {
-        return simulation.orElseThrow(() ->
-                ApiErrors.serviceUnavailable(
-                        "node %s is simulated, and this gateway runs without --nodes"
-                                .formatted(GoText.quoted(nodeName))));
+    /// Without a simulation the label means nothing, because a real kubelet can set it.
+    private Optional<SimulatedKubelet> simulated(ObjectNode node) {
+        return simulation.filter(_ -> new NodeView(node).isSimulated());
     }
 }

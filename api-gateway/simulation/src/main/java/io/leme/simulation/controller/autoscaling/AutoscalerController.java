@@ -20,30 +20,35 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// A change of the pods or of the target causes an evaluation only if the target has exactly its
 /// replicas, all ready. While pods start or stop, their metrics do not show the lasting load, and
-/// each rescaling would cause the next.
+/// each rescaling would cause the next. With real nodes, such a change waits for the interval.
 public final class AutoscalerController extends ObjectController {
     private static final int WORKERS = 2;
 
+    private final boolean simulated;
     private final ApiClient annotated;
     private final Informer pods;
 
     /// One entry for each autoscaler that exists.
     private final Map<NamespacedName, AutoscalerState> states = new ConcurrentHashMap<>();
 
-    private AutoscalerController(ControllerContext context) {
+    private AutoscalerController(ControllerContext context, boolean simulated) {
         super(context, ApiKind.AUTOSCALER, WORKERS, "horizontal-pod-autoscaler");
-        this.annotated = context.administrator("system:metrics-simulation");
+        this.simulated = simulated;
+        this.annotated = simulated ? context.administrator("system:metrics-simulation") : client;
         this.pods = context.informer(ApiKind.POD);
     }
 
-    public static void register(ControllerContext context) {
-        new AutoscalerController(context).listen();
+    /// @param simulated whether annotations and simulated nodes stand in for metrics servers
+    public static void register(ControllerContext context, boolean simulated) {
+        new AutoscalerController(context, simulated).listen();
     }
 
     private void listen() {
         controller.watch(objects, AutoscalerController::affectsScaling);
-        context.listen(context.informer(ApiKind.NAMESPACE), this::metricsChanged);
-        context.listen(context.informer(ApiKind.SERVICE), this::metricsChanged);
+        if (simulated) {
+            context.listen(context.informer(ApiKind.NAMESPACE), this::metricsChanged);
+            context.listen(context.informer(ApiKind.SERVICE), this::metricsChanged);
+        }
         context.listen(pods, this::podChanged);
         context.onReset(() -> {
             states.keySet().forEach(controller::enqueue);
@@ -122,7 +127,8 @@ public final class AutoscalerController extends ObjectController {
 
     private void evaluate(KubeObject autoscaler, AutoscalerState state) {
         Instant now = context.now();
-        var values = new MetricValues(annotated, context.gateway().aggregated(), autoscaler);
+        var values =
+                new MetricValues(annotated, context.gateway().aggregated(), autoscaler, simulated);
         ZeroScaling zero = ZeroScaling.of(context.gateway().features());
         var evaluation = new AutoscalerEvaluation(client, events, autoscaler, values, zero, now);
         Optional<ScaleTarget> target = evaluation.readTarget();
@@ -150,9 +156,9 @@ public final class AutoscalerController extends ObjectController {
 
     /// Whether the evaluation waits until the target has settled. It does not if the target is
     /// outside `minReplicas` and `maxReplicas`, because correcting that needs no metrics.
-    private static boolean canWait(
-            ScaleTarget target, List<KubeObject> pods, KubeObject autoscaler) {
-        return !target.isSettled(pods)
+    private boolean canWait(ScaleTarget target, List<KubeObject> pods, KubeObject autoscaler) {
+        // Real metrics lag, so they would still show the load from before the last rescaling.
+        return (!simulated || !target.isSettled(pods))
                 && ScalingBehavior.of(autoscaler.spec()).allows(target.replicas());
     }
 

@@ -195,8 +195,7 @@ final class AutoscalerEvaluation {
     /// While a metric fails, the others may only scale up, because the failing one might be high.
     private Optional<ScaleDecision> fromMetrics(
             ScaleTarget target, List<KubeObject> pods, ScalingBehavior behavior) {
-        var usage =
-                new TargetUsage(client, autoscaler.namespace(), target.selector().orElseThrow());
+        var usage = new TargetUsage(() -> values.usage(client, target.selector().orElseThrow()));
         var metrics = new MetricProposals(usage, values, pods, target, behavior, now);
         List<MetricOutcome> outcomes =
                 autoscaler.spec().path("metrics").valueStream().map(metrics::of).toList();

@@ -1,6 +1,7 @@
 package io.leme.simulation.controller.autoscaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
@@ -10,6 +11,7 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.RouteErrors;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -18,17 +20,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Finds the values of the metrics of one autoscaler. Each `metric` has a name and a selector.
-/// Values are in thousandths of their unit. An annotation has precedence over a metrics server.
+/// Values are in thousandths of their unit. In a simulation, an annotation has precedence over a
+/// metrics server.
 final class MetricValues {
     private final ApiClient objects;
     private final MetricServers servers;
     private final KubeObject autoscaler;
+    private final boolean simulated;
 
     /// @param objects may get objects of all kinds, whose annotations stand in for a metrics server
-    MetricValues(ApiClient objects, AggregatedApis apis, KubeObject autoscaler) {
+    MetricValues(ApiClient objects, AggregatedApis apis, KubeObject autoscaler, boolean simulated) {
+        this.simulated = simulated;
         this.objects = objects;
         this.servers = new MetricServers(apis);
         this.autoscaler = autoscaler;
+    }
+
+    /// The PodMetrics of the pods that match.
+    ///
+    /// @throws ApiException if they can't be read
+    List<KubeObject> usage(ApiClient client, LabelSelector selector) {
+        return simulated
+                ? client.list(ApiKind.POD_METRICS, autoscaler.namespace(), selector)
+                : servers.usage(autoscaler.namespace(), selector);
     }
 
     /// By the name of the pod; not empty.
@@ -41,7 +55,7 @@ final class MetricValues {
         var total = MetricAnnotation.total(metric.path("name").asText());
         Map<String, Long> values = new HashMap<>();
         for (KubeObject pod : pods) {
-            own.of(pod).ifPresent(value -> values.put(pod.name(), value));
+            read(own, pod).ifPresent(value -> values.put(pod.name(), value));
         }
         Optional<Long> shared =
                 annotated(total, target, autoscaler.spec().at("/scaleTargetRef/name").asText());
@@ -95,7 +109,7 @@ final class MetricValues {
     /// The sum of all series.
     long external(JsonNode metric) throws MetricUnavailableException {
         var own = MetricAnnotation.own(metric.path("name").asText());
-        Optional<Long> annotated = own.of(autoscaler);
+        Optional<Long> annotated = read(own, autoscaler);
         if (annotated.isEmpty()) {
             annotated = annotated(own, ApiKind.NAMESPACE, "");
         }
@@ -117,6 +131,9 @@ final class MetricValues {
     /// As in Kubernetes, an autoscaler can name no namespace but its own.
     private Optional<Long> annotated(MetricAnnotation annotation, ApiKind kind, String name)
             throws MetricUnavailableException {
+        if (!simulated) {
+            return Optional.empty();
+        }
         NamespacedName key =
                 kind.equals(ApiKind.NAMESPACE)
                         ? new NamespacedName("", autoscaler.namespace())
@@ -131,16 +148,20 @@ final class MetricValues {
         return object.isPresent() ? annotation.of(object.get()) : Optional.empty();
     }
 
+    private Optional<Long> read(MetricAnnotation annotation, KubeObject object)
+            throws MetricUnavailableException {
+        return simulated ? annotation.of(object) : Optional.empty();
+    }
+
     private static long value(String api, JsonNode item) throws MetricUnavailableException {
         return MetricAnnotation.millis(item.path("value").asText())
                 .orElseThrow(() -> MetricServers.unavailable(api, "a value is not a quantity"));
     }
 
-    private static MetricUnavailableException noServer(String api, String annotation) {
+    private MetricUnavailableException noServer(String api, String annotation) {
+        String remedy = simulated ? ", and there is no annotation " + annotation : "";
         return MetricServers.unavailable(
-                api,
-                "no server answers for %s.metrics.k8s.io, and there is no annotation %s"
-                        .formatted(api, annotation));
+                api, "no server answers for " + api + ".metrics.k8s.io" + remedy);
     }
 
     /// The servers of `custom.metrics.k8s.io` and `external.metrics.k8s.io`. Each method returns
@@ -152,6 +173,20 @@ final class MetricValues {
                         "system:serviceaccount:kube-system:horizontal-pod-autoscaler",
                         "",
                         List.of("system:serviceaccounts", "system:serviceaccounts:kube-system"));
+
+        /// From `metrics.k8s.io`. Unlike the other methods, it fails if there is no server.
+        List<KubeObject> usage(String namespace, LabelSelector pods) {
+            ApiKind kind = ApiKind.POD_METRICS;
+            String target =
+                    "/namespaces/" + namespace + "/pods?labelSelector=" + encode(pods.toString());
+            return apis.get(USER, new GroupVersion(kind.group(), kind.version()), target)
+                    .orElseThrow(RouteErrors::notFound)
+                    .path("items")
+                    .valueStream()
+                    .filter(item -> !item.at("/metadata/name").asText().isEmpty())
+                    .map(item -> new KubeObject(kind, (ObjectNode) item))
+                    .toList();
+        }
 
         Optional<JsonNode> ofPods(String namespace, LabelSelector pods, JsonNode metric)
                 throws MetricUnavailableException {

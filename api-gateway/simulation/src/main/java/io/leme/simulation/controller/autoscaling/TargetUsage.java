@@ -2,10 +2,7 @@ package io.leme.simulation.controller.autoscaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.common.syntax.GoDuration;
-import io.leme.machinery.apiclient.ApiClient;
-import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
 import io.leme.simulation.informer.ApiFields;
@@ -19,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// The PodMetrics of a target's pods. They are read once, when the first metric needs them.
 final class TargetUsage {
@@ -33,9 +31,7 @@ final class TargetUsage {
     /// taken to have never been ready.
     private static final Duration INITIAL_READINESS = Duration.ofSeconds(30);
 
-    private final ApiClient client;
-    private final String namespace;
-    private final LabelSelector selector;
+    private final Supplier<List<KubeObject>> source;
     private final Map<String, KubeObject> byPod = new HashMap<>();
 
     /// The pods that count for a metric.
@@ -74,10 +70,8 @@ final class TargetUsage {
         }
     }
 
-    TargetUsage(ApiClient client, String namespace, LabelSelector selector) {
-        this.client = client;
-        this.namespace = namespace;
-        this.selector = selector;
+    TargetUsage(Supplier<List<KubeObject>> source) {
+        this.source = source;
     }
 
     Samples of(PodResource resource, List<KubeObject> pods, Instant now)
@@ -100,8 +94,7 @@ final class TargetUsage {
     private void read(PodResource resource) throws MetricUnavailableException {
         String prefix = "unable to get metrics for resource " + resource.name() + ": ";
         try {
-            client.list(ApiKind.POD_METRICS, namespace, selector)
-                    .forEach(metrics -> byPod.put(metrics.name(), metrics));
+            source.get().forEach(metrics -> byPod.put(metrics.name(), metrics));
         } catch (ApiException failure) {
             throw new MetricUnavailableException(
                     prefix

@@ -1,8 +1,11 @@
 package io.leme.simulation.controller.certificate;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.pki.DetachedJws;
+import io.leme.simulation.config.JoinCredentials;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,17 +14,32 @@ import java.util.regex.Pattern;
 record BootstrapToken(KubeObject secret) {
     static final String NAMESPACE = "kube-system";
 
+    static final String GROUP = "system:bootstrappers:kubeadm:default-node-token";
+    private static final String TYPE = "bootstrap.kubernetes.io/token";
     private static final Pattern ID = Pattern.compile("[a-z0-9]{6}");
 
     /// Empty for any other Secret.
     static Optional<BootstrapToken> of(KubeObject secret) {
         return secret.namespace().equals(NAMESPACE)
-                        && secret.tree()
-                                .path("type")
-                                .asText()
-                                .equals("bootstrap.kubernetes.io/token")
+                        && secret.tree().path("type").asText().equals(TYPE)
                 ? Optional.of(new BootstrapToken(secret))
                 : Optional.empty();
+    }
+
+    /// The Secret of a token with which `kubeadm join` works.
+    static ObjectNode newSecret(JoinCredentials join) {
+        ObjectNode secret =
+                ApiKind.SECRET.newObject(NAMESPACE, "bootstrap-token-" + join.tokenId());
+        secret.put("type", TYPE)
+                .putObject("stringData")
+                .put("description", "Printed by 'leme up --workers'.")
+                .put("token-id", join.tokenId())
+                .put("token-secret", join.tokenSecret())
+                .put("expiration", KubernetesTime.seconds(join.expiry()))
+                .put("usage-bootstrap-authentication", "true")
+                .put("usage-bootstrap-signing", "true")
+                .put("auth-extra-groups", GROUP);
+        return secret;
     }
 
     String id() {

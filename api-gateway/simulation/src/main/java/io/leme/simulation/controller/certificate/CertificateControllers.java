@@ -15,13 +15,18 @@ public final class CertificateControllers {
             ControllerContext context,
             Optional<IdentityFiles> signer,
             Optional<IpNetwork> podSubnet) {
+        registerIssuers(context, signer);
+        ClusterInfoPublisher.register(context);
+        KubeadmObjects.register(context, podSubnet);
+    }
+
+    /// Only those that hand out and remove credentials.
+    public static void registerIssuers(ControllerContext context, Optional<IdentityFiles> signer) {
         CsrApprover.register(context);
         signer.ifPresent(authority -> CsrSigner.register(context, authority));
         CsrCleaner.register(context);
         BootstrapSigner.register(context);
         BootstrapTokenCleaner.register(context);
         AccountTokenSecrets.register(context);
-        ClusterInfoPublisher.register(context);
-        KubeadmObjects.register(context, podSubnet);
     }
 }

@@ -20,7 +20,7 @@ record ClusterInfoPublisher(
     static final String ROOT_CA = "kube-root-ca.crt";
     static final String KUBECONFIG = "kubeconfig";
 
-    private static final String MAINTAINED = "simulation.leme.io/follows-gateway";
+    static final String MAINTAINED = "simulation.leme.io/follows-gateway";
     private static final NamespacedName GATEWAY = new NamespacedName("default", "kubernetes");
     private static final Set<NamespacedName> INPUTS =
             Set.of(KEY, GATEWAY, new NamespacedName(KEY.namespace(), ROOT_CA));
@@ -57,10 +57,13 @@ record ClusterInfoPublisher(
     private void sync() {
         server().ifPresent(server ->
                 rootCa(configMaps, KEY.namespace())
-                        .ifPresent(ca ->
-                                publish(
-                                        TEMPLATE.replace("SERVER", server)
-                                                .replace("AUTHORITY", Base64Text.encode(ca)))));
+                        .ifPresent(ca -> publish(kubeconfig(server, ca))));
+    }
+
+    /// @param authority in PEM
+    static String kubeconfig(String server, String authority) {
+        return TEMPLATE.replace("SERVER", server)
+                .replace("AUTHORITY", Base64Text.encode(authority));
     }
 
     /// A gateway that listens on loopback is no endpoint. One that has moved is the last.

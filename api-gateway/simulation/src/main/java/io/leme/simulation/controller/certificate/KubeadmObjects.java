@@ -20,12 +20,11 @@ record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork>
 
     private static final NamespacedName CONFIG =
             new NamespacedName("kube-system", "kubeadm-config");
-    private static final String CONFIG_KEY = "ClusterConfiguration";
+    static final String CONFIG_KEY = "ClusterConfiguration";
 
     private static final Subject ANONYMOUS = new Subject("User", "system:anonymous");
     private static final Subject NODES = new Subject("Group", "system:nodes");
-    private static final Subject TOKENS =
-            new Subject("Group", "system:bootstrappers:kubeadm:default-node-token");
+    private static final Subject TOKENS = new Subject("Group", BootstrapToken.GROUP);
     private static final String APPROVAL = "system:certificates.k8s.io:certificatesigningrequests:";
 
     /// kubeadm fills in its defaults for all that is not set here.
@@ -64,7 +63,7 @@ record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork>
         context.controller("kubeadm-init", 1, _ -> self.sync()).enqueue(CONFIG);
     }
 
-    private void sync() {
+    void sync() {
         Optional<KubeObject> present = configMaps.get(CONFIG);
         if (present.isPresent()) {
             addPodSubnet(present.get());

@@ -9,8 +9,9 @@ public final class NodeControllers {
 
     private NodeControllers() {}
 
-    public static void register(ControllerContext context) {
-        NodeLifecycleController.register(context);
+    /// @param simulated whether nodes may be simulated
+    public static void register(ControllerContext context, boolean simulated) {
+        NodeLifecycleController.register(context, simulated);
         TaintEvictionController.register(context);
         PodGarbageCollector.register(context, MAX_TERMINATED_PODS);
     }

@@ -79,6 +79,13 @@ final class NodeHealth {
         return all;
     }
 
+    /// Whether the conditions call for a `NoExecute` taint, and the node has none of that kind yet.
+    static boolean awaitsEviction(KubeObject node) {
+        return taintKey("Ready", node.asNode().ready()) != null
+                && Taint.ofNode(node).stream()
+                        .noneMatch(taint -> taint.evicts() && isManaged(taint));
+    }
+
     private static Set<Taint> wanted(KubeObject node, boolean evict) {
         Set<Taint> wanted = new LinkedHashSet<>();
         for (JsonNode condition : node.status().path("conditions")) {

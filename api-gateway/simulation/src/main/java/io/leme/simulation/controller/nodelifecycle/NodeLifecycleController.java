@@ -14,6 +14,7 @@ import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectController;
 import io.leme.simulation.informer.ObjectIndex;
 import io.leme.simulation.informer.StatusEdits;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -27,10 +28,19 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// While no node is ready, none has a `NoExecute` taint, because the fault is then likely that of
 /// the control plane, and evicted pods would have nowhere to go.
+///
+/// Real nodes get that taint one at a time, at the default rates of kube-controller-manager for a
+/// single zone. Simulated ones get it at once, so that tests need not wait.
 final class NodeLifecycleController extends ObjectController {
     private static final int WORKERS = 4;
     private static final String EXCLUDED_LABEL = "node.kubernetes.io/exclude-disruption";
 
+    private static final Duration EVICTION_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration UNHEALTHY_EVICTION_INTERVAL = Duration.ofSeconds(100);
+    private static final int UNHEALTHY_PERCENT = 55;
+    private static final int MAX_SMALL_CLUSTER_NODES = 50;
+
+    private final boolean simulated;
     private final Informer pods;
     private final HeartbeatMonitor heartbeats;
     private final Instant started;
@@ -40,8 +50,18 @@ final class NodeLifecycleController extends ObjectController {
 
     private final Set<String> notReady = ConcurrentHashMap.newKeySet();
 
-    private NodeLifecycleController(ControllerContext context) {
+    /// The nodes that have ceased to be ready, until their pods are marked. That is done once,
+    /// because a kubelet that still runs knows better afterwards.
+    private final Set<String> justFailed = ConcurrentHashMap.newKeySet();
+
+    /// The last node whose eviction was allowed, and when. Guarded by `this`.
+    private String lastEvicted = "";
+
+    private Instant lastEviction = Instant.EPOCH;
+
+    private NodeLifecycleController(ControllerContext context, boolean simulated) {
         super(context, ApiKind.NODE, WORKERS, "node-controller");
+        this.simulated = simulated;
         this.pods = context.informer(ApiKind.POD);
         this.heartbeats =
                 new HeartbeatMonitor(
@@ -49,10 +69,12 @@ final class NodeLifecycleController extends ObjectController {
         this.started = context.now().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    static void register(ControllerContext context) {
-        var lifecycle = new NodeLifecycleController(context);
+    static void register(ControllerContext context, boolean simulated) {
+        var lifecycle = new NodeLifecycleController(context, simulated);
         lifecycle.heartbeats.watch(context);
-        SilencedNodes.register(context, lifecycle.heartbeats);
+        if (simulated) {
+            SilencedNodes.register(context, lifecycle.heartbeats);
+        }
         context.listen(lifecycle.objects, lifecycle::nodeChanged);
     }
 
@@ -62,6 +84,11 @@ final class NodeLifecycleController extends ObjectController {
         boolean counts = !(change instanceof Change.Deleted) && node.label(EXCLUDED_LABEL) == null;
         include(ready, node, counts && node.asNode().ready().isTrue());
         include(notReady, node, counts && !node.asNode().ready().isTrue());
+        if (change instanceof Change.Deleted || node.asNode().ready().isTrue()) {
+            justFailed.remove(node.name());
+        } else if (!simulated && change.anyState(state -> state.asNode().ready().isTrue())) {
+            justFailed.add(node.name());
+        }
         if (isOutage() != wasOutage) {
             controller.enqueueAll(objects.all());
         }
@@ -102,15 +129,43 @@ final class NodeLifecycleController extends ObjectController {
             return;
         }
         updateTaintsAndLabels(node);
-        if (node.asNode().ready().is(ConditionStatus.UNKNOWN)) {
+        if (node.asNode().ready().is(ConditionStatus.UNKNOWN) || justFailed.contains(node.name())) {
             pods.indexed(ObjectIndex.NODE_NAME, node.name()).stream()
                     .filter(each -> each.asPod().isReady())
                     .forEach(this::markNotReady);
+            justFailed.remove(node.name());
         }
     }
 
+    /// Whether the node may begin to evict now. If not, it is synced again later.
+    private synchronized boolean takeEvictionTurn(KubeObject node) {
+        int failed = notReady.size();
+        int all = failed + ready.size();
+        boolean unhealthy = failed > 2 && failed * 100 >= all * UNHEALTHY_PERCENT;
+        Instant now = context.now();
+        Instant next =
+                lastEviction.plus(unhealthy ? UNHEALTHY_EVICTION_INTERVAL : EVICTION_INTERVAL);
+        // A node keeps its turn, because the write of its taint may have failed.
+        boolean early = now.isBefore(next) && !lastEvicted.equals(node.name());
+        if (early || (unhealthy && all <= MAX_SMALL_CLUSTER_NODES)) {
+            // A cluster may recover before the longer interval is over.
+            controller.enqueueAt(node.key(), unhealthy ? now.plus(EVICTION_INTERVAL) : next);
+            return false;
+        }
+        if (!now.isBefore(next)) {
+            lastEvicted = node.name();
+            lastEviction = now;
+        }
+        return true;
+    }
+
     private void updateTaintsAndLabels(KubeObject node) {
-        List<JsonNode> taints = NodeHealth.taints(node, !isOutage(), context.now());
+        boolean evict =
+                !isOutage()
+                        && (simulated
+                                || !NodeHealth.awaitsEviction(node)
+                                || takeEvictionTurn(node));
+        List<JsonNode> taints = NodeHealth.taints(node, evict, context.now());
         Map<String, String> labels = outdatedBetaLabels(node);
         if (labels.isEmpty() && taints.equals(node.asNode().taints().valueStream().toList())) {
             return;

@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class PodGarbageCollector {
     private static final String NAME = "pod-garbage-collector";
     private static final NamespacedName TERMINATED = new NamespacedName("", "terminated");
-    private static final String OUT_OF_SERVICE = "node.kubernetes.io/out-of-service";
+
     private static final int WORKERS = 4;
 
     /// A node that is back within this time keeps its pods.
@@ -75,7 +75,9 @@ final class PodGarbageCollector {
         var collector = new PodGarbageCollector(context, maxTerminated);
         collector.byNode.watch(
                 collector.nodes,
-                change -> !(change instanceof Change.Updated) || isOutOfService(change.object()));
+                change ->
+                        !(change instanceof Change.Updated)
+                                || Taint.isOutOfService(change.object()));
         context.listen(collector.pods, collector::podChanged);
     }
 
@@ -86,7 +88,7 @@ final class PodGarbageCollector {
             unscheduled.enqueue(pod.key());
         } else if (!node.isEmpty()
                 && nodes.get("", node)
-                        .map(found -> pod.isTerminating() && isOutOfService(found))
+                        .map(found -> pod.isTerminating() && Taint.isOutOfService(found))
                         .orElse(true)) {
             byNode.enqueue(new NamespacedName("", node));
         }
@@ -105,7 +107,7 @@ final class PodGarbageCollector {
             return;
         }
         missingSince.remove(key);
-        if (node.filter(PodGarbageCollector::isOutOfService).isPresent()) {
+        if (node.filter(Taint::isOutOfService).isPresent()) {
             onNode.stream().filter(KubeObject::isTerminating).forEach(this::remove);
         }
     }
@@ -151,10 +153,5 @@ final class PodGarbageCollector {
 
     private static boolean isUnscheduledAndTerminating(KubeObject pod) {
         return pod.isTerminating() && !pod.asPod().isScheduled();
-    }
-
-    private static boolean isOutOfService(KubeObject node) {
-        return !node.asNode().ready().isTrue()
-                && Taint.ofNode(node).stream().anyMatch(each -> each.key().equals(OUT_OF_SERVICE));
     }
 }

@@ -118,7 +118,8 @@ public final class TimeScaleController {
         return scale;
     }
 
-    private static long storedOffset(KubeObject holder) {
+    /// The seconds by which cluster time may be ahead, according to the namespace `kube-system`.
+    public static long storedOffset(KubeObject holder) {
         long stored = holder.annotation(OFFSET).map(TimeScaleController::number).orElse(0L);
         return Math.min(stored, MAX_OFFSET_SECONDS);
     }

@@ -8,6 +8,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.DefaultStorageClass;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ClaimPhase;
@@ -26,12 +27,10 @@ import java.util.List;
 /// Creates a volume for each claim that the binder hands to it, expands it when the claim grows,
 /// and deletes it when it is released.
 public final class SimulatedProvisioner extends ObjectController {
-    private static final ApiKind CSI_DRIVER =
-            ApiKind.v1("storage.k8s.io", "CSIDriver", "csidrivers");
     private static final String CLASS_NAME = "standard";
 
     /// The name of the provisioner and of its CSI driver.
-    static final String NAME = "volumes.simulation.leme.io";
+    static final String NAME = SimulationKeys.VOLUME_DRIVER;
 
     private static final int WORKERS = 4;
 
@@ -187,9 +186,9 @@ public final class SimulatedProvisioner extends ObjectController {
             installer.createIfAbsent(ApiKind.STORAGE_CLASS, standardClass());
         }
         // Without this object, kube-controller-manager would wait for volumes to be attached.
-        ObjectNode driver = CSI_DRIVER.newObject("", NAME);
+        ObjectNode driver = ApiKind.CSI_DRIVER.newObject("", NAME);
         driver.putObject("spec").put("attachRequired", false);
-        installer.createIfAbsent(CSI_DRIVER, driver);
+        installer.createIfAbsent(ApiKind.CSI_DRIVER, driver);
     }
 
     private static ObjectNode standardClass() {

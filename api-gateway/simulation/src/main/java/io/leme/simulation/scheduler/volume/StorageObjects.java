@@ -25,7 +25,7 @@ public record StorageObjects(
                 context.informer(ApiKind.VOLUME),
                 context.informer(ApiKind.STORAGE_CLASS),
                 context.informer(ApiKind.v1(GROUP, "CSINode", "csinodes")),
-                context.informer(ApiKind.v1(GROUP, "CSIDriver", "csidrivers")),
+                context.informer(ApiKind.CSI_DRIVER),
                 context.informer(ApiKind.v1(GROUP, "CSIStorageCapacity", "csistoragecapacities")));
     }
 

@@ -280,7 +280,7 @@ class AutoscalerControllerTest extends ClusterFixture {
                                 shared.random(),
                                 shared.gateway()),
                         "kube-controller-manager");
-        AutoscalerController.register(running);
+        AutoscalerController.register(running, /* simulated= */ true);
         running.start();
         settle();
     }

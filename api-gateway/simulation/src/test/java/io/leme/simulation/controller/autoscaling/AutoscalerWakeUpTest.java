@@ -15,7 +15,7 @@ class AutoscalerWakeUpTest extends ClusterFixture {
 
     @BeforeEach
     void start() {
-        run(AutoscalerController::register);
+        run(each -> AutoscalerController.register(each, /* simulated= */ true));
         create(
                 ApiKind.AUTOSCALER,
                 """

@@ -38,6 +38,7 @@ class CustomMetricsTest extends ClusterFixture {
     private final Map<String, String> served = new ConcurrentHashMap<>();
 
     private @Nullable ControllerContext running;
+    private boolean simulated = true;
 
     @AfterEach
     void stop() {
@@ -146,6 +147,38 @@ class CustomMetricsTest extends ClusterFixture {
                         yaml("averageValue: '30'"));
     }
 
+    @Test
+    void withRealNodesAnnotationsAreNoMetrics() throws InterruptedException {
+        simulated = false;
+        start(Features.STANDARD, 1, QUEUE + "," + REQUESTS);
+
+        annotate(AUTOSCALER, "scaler", "metric.jobs_waiting", "90");
+        annotate(SET, "web", "total-metric.rps", "90");
+        names(ApiKind.POD).forEach(pod -> annotate(ApiKind.POD, pod, "metric.rps", "90"));
+        advanceSeconds(15);
+
+        assertThat(replicas()).isEqualTo(2);
+        assertThat(condition("ScalingActive").message()).endsWith("external.metrics.k8s.io");
+    }
+
+    @Test
+    void withRealNodesUsageComesFromTheMetricsServer() throws InterruptedException {
+        simulated = false;
+        start(
+                Features.STANDARD,
+                1,
+                "{type: Resource, resource: {name: memory,"
+                        + " target: {type: AverageValue, averageValue: 1Mi}}}");
+
+        served.put(
+                "metrics.k8s.io/v1beta1/namespaces/default/pods?labelSelector=app%3Dweb",
+                "{metadata: {name: %s}, containers: [{name: app, usage: {memory: 3Mi}}]}"
+                        .formatted(names(ApiKind.POD).getFirst()));
+        advanceSeconds(15);
+
+        assertThat(replicas()).isEqualTo(3);
+    }
+
     private void start(Features features, int minimum, String metrics) throws InterruptedException {
         run(ReplicaSetController::register);
         AggregatedApis servers =
@@ -162,7 +195,7 @@ class CustomMetricsTest extends ClusterFixture {
                                 shared.random(),
                                 gateway),
                         "kube-controller-manager");
-        AutoscalerController.register(running);
+        AutoscalerController.register(running, simulated);
         running.start();
         create(
                 SET,

@@ -34,7 +34,7 @@ class StabilizationGapTest extends ClusterFixture {
                                 shared.random(),
                                 shared.gateway()),
                         "kube-controller-manager");
-        AutoscalerController.register(running);
+        AutoscalerController.register(running, /* simulated= */ true);
         running.start();
         create(
                 ApiKind.POD,

@@ -7,10 +7,17 @@ import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.pki.PkiDirectory;
 import io.leme.simulation.ClusterFixture;
+import io.leme.simulation.config.JoinCredentials;
+import io.leme.simulation.config.WorkerSettings;
 import io.leme.simulation.informer.ControllerContext;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JoinObjectsTest extends ClusterFixture {
     private static final String INFO = "kube-public/cluster-info";
@@ -105,6 +112,41 @@ class JoinObjectsTest extends ClusterFixture {
                                 .at("/data/ClusterConfiguration")
                                 .asText())
                 .endsWith("\nnetworking:\n  podSubnet: 10.244.0.0/16\n");
+    }
+
+    @Test
+    void anInterruptedInstallationOfAddOnsIsCompletedAndTheTokenExpires(@TempDir Path folder) {
+        var random = new SecureRandom();
+        var settings =
+                new WorkerSettings(
+                        "192.0.2.1", Optional.empty(), "images.test", Duration.ofHours(1));
+        var join =
+                JoinCredentials.create(
+                        "192.0.2.1:1",
+                        PkiDirectory.open(folder, clock, random)
+                                .authorityFiles()
+                                .read()
+                                .certificate(),
+                        START.plus(settings.tokenTtl()),
+                        random);
+        intercept(request -> {
+            if (request.kind().equals(ApiKind.DEPLOYMENT)) {
+                throw ApiErrors.serviceUnavailable("killed");
+            }
+        });
+        run(context -> WorkerInstaller.register(context, settings, join)).close();
+        assertThat(names(ApiKind.SERVICE)).contains("kube-dns");
+        intercept(_ -> {});
+
+        run(context -> WorkerInstaller.register(context, settings, join));
+        run(BootstrapTokenCleaner::register);
+
+        assertThat(get(ApiKind.DEPLOYMENT, "kube-system/coredns").spec().findValuesAsText("image"))
+                .containsExactly("images.test/coredns:v1.14.2");
+        advanceSeconds(3599);
+        assertThat(names(ApiKind.SECRET)).hasSize(1);
+        advanceSeconds(1);
+        assertThat(names(ApiKind.SECRET)).isEmpty();
     }
 
     private ControllerContext start() {

@@ -17,7 +17,7 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
 
     @BeforeEach
     void startWithTwoNodes() {
-        context = run(NodeLifecycleController::register);
+        context = run(each -> NodeLifecycleController.register(each, /* simulated= */ true));
         for (String node : List.of("a", "b")) {
             createNode(node);
             create(ApiKind.LEASE, "metadata: {namespace: kube-node-lease, name: " + node + "}");
@@ -60,7 +60,7 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
         context.close();
         advanceSeconds(3600);
 
-        run(NodeLifecycleController::register);
+        run(each -> NodeLifecycleController.register(each, /* simulated= */ true));
         advanceSeconds(50);
 
         assertThat(list(ApiKind.NODE)).allMatch(node -> node.asNode().ready().isTrue());
@@ -141,6 +141,58 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
         patch(ApiKind.NODE, "a", "metadata: {labels: {kubernetes.io/arch: arm64}}");
 
         assertThat(get(ApiKind.NODE, "a").label("beta.kubernetes.io/arch")).isEqualTo("arm64");
+    }
+
+    @Test
+    void realNodesEvictOneAtATimeAndNotWhileMostAreDown() {
+        restartForRealNodes();
+        List.of("c", "d").forEach(this::createNode);
+        create(ApiKind.LEASE, "metadata: {namespace: kube-node-lease, name: d}");
+
+        post("a", "Ready", "False");
+        post("b", "Ready", "False");
+        advanceSeconds(9);
+        assertThat(taints("a")).contains("not-ready:NoExecute");
+        assertThat(taints("b")).containsExactly("not-ready:NoSchedule");
+        advanceSeconds(1);
+        assertThat(taints("b")).contains("not-ready:NoExecute");
+
+        post("c", "Ready", "False");
+        advanceWithHeartbeats(120, "d");
+        assertThat(taints("c")).containsExactly("unreachable:NoSchedule");
+        post("a", "Ready", "True");
+        advanceSeconds(10);
+        assertThat(taints("c")).contains("unreachable:NoExecute");
+    }
+
+    @Test
+    void thePodsOfARealNodeThatIsNotReadyAreMarkedOnce() {
+        restartForRealNodes();
+        createPod("p", "nodeName: a");
+        setReady("p", true);
+
+        post("a", "Ready", "False");
+        assertThat(get(ApiKind.POD, "p").asPod().isReady()).isFalse();
+
+        setReady("p", true);
+        post("a", "DiskPressure", "True");
+        assertThat(get(ApiKind.POD, "p").asPod().isReady()).isTrue();
+    }
+
+    @Test
+    void noAnnotationSilencesARealNode() {
+        restartForRealNodes();
+        patch(ApiKind.NODE, "a", "metadata: {labels: {simulation.leme.io/node: 'true'}}");
+        patch(ApiKind.NODE, "a", "metadata: {annotations: {simulation.leme.io/state: silent}}");
+
+        advanceWithHeartbeats(60, "a");
+
+        assertThat(taints("a")).isEmpty();
+    }
+
+    private void restartForRealNodes() {
+        context.close();
+        run(each -> NodeLifecycleController.register(each, /* simulated= */ false));
     }
 
     private void advanceWithHeartbeats(int seconds, String node) {

@@ -1,0 +1,47 @@
+package io.leme.launcher.cluster;
+
+import io.leme.gateway.server.ApiExtension;
+import io.leme.gateway.server.GatewayServer;
+import io.leme.machinery.clock.ClusterClock;
+import io.leme.machinery.pki.IdentityFiles;
+import io.leme.simulation.ClusterComponents;
+import io.leme.simulation.config.JoinCredentials;
+import io.leme.simulation.config.WorkerSettings;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The controllers and the scheduler for real nodes. They end with the gateway, and add nothing to
+/// its API.
+public record WorkerCluster(ClusterComponents components) implements ApiExtension {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerCluster.class);
+    private static final long INSTALLATION_WAIT_SECONDS = 30;
+
+    /// Returns when the gateway is ready. The components are not started yet.
+    public static WorkerCluster servedBy(GatewayServer gateway)
+            throws IOException, InterruptedException {
+        Clock clock = Clock.systemUTC();
+        return gateway.serve(
+                clock,
+                api ->
+                        new WorkerCluster(
+                                SimulatedCluster.components(api, new ClusterClock(clock))));
+    }
+
+    /// Returns when the token and the add-ons exist, or else after a bounded wait with a warning.
+    public void start(WorkerSettings settings, IdentityFiles signer, JoinCredentials join)
+            throws InterruptedException {
+        CountDownLatch installed = components.startForWorkers(settings, signer, join);
+        if (!installed.await(INSTALLATION_WAIT_SECONDS, TimeUnit.SECONDS)) {
+            LOG.warn("The join token or the add-ons are not written yet; the attempts go on");
+        }
+    }
+
+    @Override
+    public void close() {
+        components.close();
+    }
+}

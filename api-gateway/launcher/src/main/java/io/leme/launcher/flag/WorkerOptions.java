@@ -1,0 +1,119 @@
+package io.leme.launcher.flag;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.ServiceSettings;
+import io.leme.machinery.meta.format.IpAddress;
+import io.leme.machinery.meta.format.IpNetwork;
+import io.leme.simulation.config.WorkerSettings;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Reads the flags for real nodes.
+final class WorkerOptions {
+    private static final String DEFAULT_CLUSTER_CIDR = "10.244.0.0/16";
+    private static final Pattern REPOSITORY =
+            Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9.-]*(:[0-9]+)?(/[a-z0-9][a-z0-9._-]*)*");
+
+    /// Reserved for documentation, so only the default route leads there.
+    private static final String ELSEWHERE = "203.0.113.1";
+
+    private WorkerOptions() {}
+
+    /// Empty without `--workers`.
+    static Optional<WorkerSettings> settings(CommandLine line) {
+        if (!line.isOn("--workers")) {
+            line.need("--workers", "--advertise-address", "--image-repository", "--token-ttl");
+            return Optional.empty();
+        }
+        line.exclude("--workers", "--nodes", "--simulation-api", "--follow", "--from");
+        if (line.isOn("--read-only")) {
+            line.exclude("--workers", "--read-only");
+        }
+        String repository =
+                line.optional("--image-repository").orElse(WorkerSettings.DEFAULT_IMAGE_REPOSITORY);
+        if (!REPOSITORY.matcher(repository).matches()) {
+            line.problem("--image-repository", "is not of the form HOST[:PORT][/PATH]");
+        }
+        Duration ttl = line.duration("--token-ttl");
+        if (ttl.toSeconds() < 1) {
+            line.problem("--token-ttl must be at least 1s");
+        }
+        return Optional.of(new WorkerSettings(address(line), clusterCidr(line), repository, ttl));
+    }
+
+    private static Optional<IpNetwork> clusterCidr(CommandLine line) {
+        String text =
+                line.isGiven("--cluster-cidr") ? line.text("--cluster-cidr") : DEFAULT_CLUSTER_CIDR;
+        Optional<IpNetwork> pods = SimulationOptions.clusterCidr(text, 0, line);
+        IpNetwork services = ServiceSettings.STANDARD.network();
+        if (pods.filter(each -> each.contains(services) || services.contains(each)).isPresent()) {
+            line.problem("--cluster-cidr", "overlaps the network of services, " + services);
+        }
+        return pods;
+    }
+
+    private static String address(CommandLine line) {
+        String text = line.optional("--advertise-address").orElse(gatewayHost(line));
+        Optional<IpAddress> address = IpAddress.parse(text);
+        if (address.filter(each -> each.address().isAnyLocalAddress()).isPresent()) {
+            return ofDefaultRoute(line);
+        }
+        // The networks of services and pods are IPv4.
+        if (address.filter(each -> each.family() == 4)
+                .filter(each -> each.isGlobalUnicast() || each.address().isLoopbackAddress())
+                .isEmpty()) {
+            line.problem("--advertise-address must be an IPv4 unicast address, not " + text);
+        }
+        return text;
+    }
+
+    /// Connecting a datagram socket selects its source address, and sends nothing.
+    private static String ofDefaultRoute(CommandLine line) {
+        String cause = "no usable address";
+        try (var socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(ELSEWHERE, 1));
+            var source = new IpAddress(socket.getLocalAddress());
+            if (source.isGlobalUnicast()) {
+                return source.toString();
+            }
+        } catch (SocketException e) {
+            cause = e.getMessage();
+        }
+        line.problem(
+                "--workers needs --advertise-address on a machine without a default route ("
+                        + cause
+                        + ")");
+        return "";
+    }
+
+    /// The address on which the gateway listens.
+    static String gatewayHost(CommandLine line) {
+        return line.isOn("--workers") && !line.isGiven("--bind-address")
+                ? "0.0.0.0"
+                : line.text("--bind-address");
+    }
+
+    /// Services are called at their endpoints, because this machine may have no kube-proxy.
+    static ApiSettings api(CommandLine line, ApiSettings api, WorkerSettings workers) {
+        boolean endpoints =
+                api.routing().endpoints() || !line.isGiven("--enable-aggregator-routing");
+        return new ApiSettings(
+                Optional.of(workers.address()),
+                api.services(),
+                api.authorization(),
+                api.anonymous(),
+                api.admission(),
+                api.release(),
+                api.tokens(),
+                api.bootstrapTokens(),
+                api.providers(),
+                new ApiSettings.ServiceRouting(endpoints, api.routing().dnsFirst()),
+                api.maxRuleAge(),
+                api.activity());
+    }
+}
