@@ -70,9 +70,8 @@ final class UpBanner {
 
           %s
 
-        The token expires at %s, or with the next start. To make another:
-
-          kubeadm token create --print-join-command
+        The token expires at %s, or with the next start.
+        'kubeadm token create' makes another.
 
         """
                 .formatted(join.command(), KubernetesTime.seconds(join.expiry()));
