@@ -41,6 +41,7 @@
       <allow pkg="io.grpc"/>
       <allow pkg="io.netty"/>
       <allow pkg="io.leme.wire.kms"/>
+      <allow class="io.leme.gateway.outbound.RawProtobuf"/>
     </subpackage>
   </subpackage>
 
@@ -48,6 +49,7 @@
   <subpackage name="outbound">
     <allow pkg="io.netty"/>
     <allow pkg="jdk.net"/>
+    <allow pkg="com.google.protobuf"/>
   </subpackage>
 
   <subpackage name="webhook">
@@ -110,6 +112,7 @@
   </subpackage>
 
   <subpackage name="telemetry">
+    <allow class="io.leme.gateway.outbound.DialObserver"/>
     <allow pkg="com.sun.management"/>
     <allow pkg="io.micrometer"/>
     <allow pkg="io.prometheus"/>
@@ -136,6 +139,7 @@
       <allow pkg="io.leme.gateway.admission"/>
       <allow pkg="io.leme.gateway.cel"/>
       <allow pkg="io.leme.gateway.kubeconfig"/>
+      <allow class="io.leme.gateway.outbound.EgressProxy"/>
       <allow pkg="io.leme.gateway.webhook"/>
     </subpackage>
 

@@ -7,6 +7,8 @@ import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.outbound.EgressProxy;
+import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.PemFiles;
@@ -30,6 +32,7 @@ public final class AuthenticationFile implements Authenticator {
     private final LongSupplier nanoTime;
     private final TokenScope scope;
     private final InstantSource clock;
+    private final EgressSelector egress;
     private final ReloadedFile<Issuers> current;
 
     /// @param all tries each of them
@@ -52,9 +55,14 @@ public final class AuthenticationFile implements Authenticator {
     ///
     /// @throws ConfigFileException if it can't be used
     public AuthenticationFile(
-            Path file, TokenScope scope, InstantSource clock, LongSupplier nanoTime) {
+            Path file,
+            TokenScope scope,
+            EgressSelector egress,
+            InstantSource clock,
+            LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.scope = scope;
+        this.egress = egress;
         this.clock = clock;
         this.current = new ReloadedFile<>(before -> read(ConfigField.read(file), before), file);
     }
@@ -62,10 +70,11 @@ public final class AuthenticationFile implements Authenticator {
     /// Validates a file without asking its issuers, and returns what [#anonymous] would.
     ///
     /// @throws ConfigFileException if it can't be used
-    public static Optional<AuthenticationResult> check(Path file, TokenScope scope) {
+    public static Optional<AuthenticationResult> check(
+            Path file, TokenScope scope, EgressSelector egress) {
         ConfigField top = ConfigField.read(file);
         // The expressions are only compiled, which reads no time.
-        Content content = content(top, scope, () -> 0);
+        Content content = content(top, scope, egress, () -> 0);
         top.requireValid();
         return content.anonymous();
     }
@@ -86,7 +95,8 @@ public final class AuthenticationFile implements Authenticator {
         current.reload();
     }
 
-    private static Content content(ConfigField top, TokenScope scope, LongSupplier nanoTime) {
+    private static Content content(
+            ConfigField top, TokenScope scope, EgressSelector egress, LongSupplier nanoTime) {
         var rules = new JwtRulesReader(nanoTime);
         var file =
                 top.asKind(
@@ -97,7 +107,8 @@ public final class AuthenticationFile implements Authenticator {
         Set<String> urls = new HashSet<>();
         Set<String> discoveryUrls = new HashSet<>();
         for (var jwt : file.jwt.atMost(MAX_ISSUERS).asList(JwtRulesReader.Jwt.class)) {
-            configured.put(issuer(jwt.issuer(), scope, urls, discoveryUrls), rules.read(jwt));
+            configured.put(
+                    issuer(jwt.issuer(), scope, egress, urls, discoveryUrls), rules.read(jwt));
         }
         return new Content(
                 configured,
@@ -107,7 +118,7 @@ public final class AuthenticationFile implements Authenticator {
     }
 
     private Issuers read(ConfigField top, Optional<Issuers> before) {
-        Content content = content(top, scope, nanoTime);
+        Content content = content(top, scope, egress, nanoTime);
         Optional<AuthenticationResult> anonymous = content.anonymous();
         if (before.isPresent() && !before.get().anonymous().equals(anonymous)) {
             top.at("anonymous").forbidden("changed from initial configuration file");
@@ -131,6 +142,7 @@ public final class AuthenticationFile implements Authenticator {
     private static OpenIdIssuer issuer(
             JwtRulesReader.Issuer issuer,
             TokenScope scope,
+            EgressSelector egress,
             Set<String> urls,
             Set<String> discoveryUrls) {
 
@@ -146,11 +158,23 @@ public final class AuthenticationFile implements Authenticator {
                         .equals(url.replaceFirst("/+$", ""))) {
             discovery.invalid("discoveryURL must be different from URL");
         }
-        if (issuer.egressSelectorType().hasText()) {
-            issuer.egressSelectorType().forbidden("the gateway has no egress selector");
-        }
         return new OpenIdIssuer(
-                url, discovery.text(), authorities(issuer.certificateAuthority()), ALGORITHMS);
+                url,
+                discovery.text(),
+                authorities(issuer.certificateAuthority()),
+                ALGORITHMS,
+                proxy(issuer.egressSelectorType(), egress));
+    }
+
+    private static Optional<EgressProxy> proxy(ConfigField type, EgressSelector egress) {
+        if (List.of(EgressSelector.CONTROL_PLANE, EgressSelector.CLUSTER).contains(type.text())) {
+            type.check(
+                    egress.selections().containsKey(type.text()),
+                    "is not configured in --egress-selector-config-file");
+        } else {
+            type.check(!type.hasText(), "egress selector must be either controlplane or cluster");
+        }
+        return egress.proxy(type.text());
     }
 
     private static String url(ConfigField field, Set<String> seen) {

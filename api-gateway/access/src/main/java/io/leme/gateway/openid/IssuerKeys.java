@@ -7,6 +7,7 @@ import io.leme.common.jwt.JsonWebToken;
 import io.leme.gateway.authn.SignedPayloads;
 import io.leme.gateway.authn.TokenSignatures;
 import io.leme.gateway.outbound.DialOptions;
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.gateway.outbound.OutboundClient;
 import io.leme.gateway.outbound.OutboundRequest;
@@ -155,8 +156,10 @@ final class IssuerKeys {
         private static final JsonMapper JSON = JsonMapper.builder().build();
 
         /// @param authorities verify the server; empty for those of the platform
-        static IssuerDocuments trusting(List<X509Certificate> authorities) {
-            return new IssuerDocuments(new OutboundClient(), DialOptions.trusting(authorities));
+        static IssuerDocuments trusting(
+                List<X509Certificate> authorities, Optional<EgressProxy> egress) {
+            return new IssuerDocuments(
+                    new OutboundClient(), DialOptions.trusting(authorities).through(egress));
         }
 
         @Override

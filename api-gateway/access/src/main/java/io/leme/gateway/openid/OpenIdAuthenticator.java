@@ -44,7 +44,11 @@ public final class OpenIdAuthenticator implements Authenticator {
     /// @param scope has the names of the gateway as an audience, for which alone the tokens are
     public static OpenIdAuthenticator start(
             OpenIdIssuer issuer, OpenIdClaims claims, TokenScope scope, InstantSource clock) {
-        var keys = new IssuerKeys(issuer, IssuerDocuments.trusting(issuer.authorities()), clock);
+        var keys =
+                new IssuerKeys(
+                        issuer,
+                        IssuerDocuments.trusting(issuer.authorities(), issuer.egress()),
+                        clock);
         var _ = Thread.ofVirtual().name("openid-keys").start(keys::refresh);
         return new OpenIdAuthenticator(issuer, claims, scope, keys, clock);
     }

@@ -1,8 +1,10 @@
 package io.leme.gateway.openid;
 
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.outbound.HttpUrl;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// An issuer of ID tokens, and where its keys come from.
@@ -11,11 +13,13 @@ import java.util.Set;
 /// @param discoveryUrl of its discovery document; empty for the standard one below `url`
 /// @param authorities verify its server; empty for those of the platform
 /// @param algorithms with which tokens may be signed
+/// @param egress through which its keys are fetched
 public record OpenIdIssuer(
         String url,
         String discoveryUrl,
         List<X509Certificate> authorities,
-        Set<String> algorithms) {
+        Set<String> algorithms,
+        Optional<EgressProxy> egress) {
     public OpenIdIssuer {
         authorities = List.copyOf(authorities);
         algorithms = Set.copyOf(algorithms);

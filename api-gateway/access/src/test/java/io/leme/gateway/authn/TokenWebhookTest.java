@@ -231,7 +231,8 @@ class TokenWebhookTest {
 
     private Authenticator open(Path kubeconfig) {
         return new WebhookTokenAuthenticator(
-                WebhookKubeconfig.webhook(new WebhookSettings(kubeconfig, "v1", TTL, TTL)),
+                WebhookKubeconfig.webhook(
+                        new WebhookSettings(kubeconfig, "v1", TTL, TTL), Optional.empty()),
                 new ReviewCache(() -> now),
                 TTL,
                 TokenScope.STANDARD);

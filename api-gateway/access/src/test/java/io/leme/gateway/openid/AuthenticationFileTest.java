@@ -8,6 +8,7 @@ import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.outbound.EgressSelector;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.ProviderServer;
 import java.nio.file.Path;
@@ -121,6 +122,8 @@ class AuthenticationFileTest {
                     requiredValue: acme | message: m | may not be specified when claim is set
                     {claim: hd} | {claim: hd, expression: claims.hd} | uid.expression: Invalid
                     *ca | text | certificates in PEM
+                    discoveryURL: $URL/about/b | egressSelectorType: cluster | is not configured
+                    discoveryURL: $URL/about/b | egressSelectorType: etcd | either controlplane or
                     [kube] | kube | line 24: jwt[1].issuer.audiences: Invalid value: must be a list
                     MatchAny | '' | must be MatchAny
                     claims.name | claims.email | claims.email_verified must be used
@@ -245,6 +248,7 @@ class AuthenticationFileTest {
                 new AuthenticationFile(
                         server.write("authn.yaml", text),
                         TokenScope.STANDARD,
+                        EgressSelector.NONE,
                         Clock.systemUTC(),
                         () -> 0);
         result(file, "/a", "");

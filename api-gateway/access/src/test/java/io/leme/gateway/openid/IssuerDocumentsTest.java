@@ -23,6 +23,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -58,20 +59,21 @@ class IssuerDocumentsTest {
 
     @Test
     void aDocumentIsReadFromAServerOfTheAuthorities() throws IOException {
-        assertThat(IssuerDocuments.trusting(authorities).get(address("/good")))
+        assertThat(IssuerDocuments.trusting(authorities, Optional.empty()).get(address("/good")))
                 .hasToString("{\"a\":1}");
-        assertThat(IssuerDocuments.trusting(authorities).get(address("/moved")))
+        assertThat(IssuerDocuments.trusting(authorities, Optional.empty()).get(address("/moved")))
                 .hasToString("{\"a\":1}");
     }
 
     @Test
     void otherServersAndAnswersAreErrors() {
-        var documents = IssuerDocuments.trusting(authorities);
+        var documents = IssuerDocuments.trusting(authorities, Optional.empty());
         assertThatThrownBy(() -> documents.get(address("/gone"))).hasMessageContaining("404");
         assertThatThrownBy(() -> documents.get(address("/large"))).isInstanceOf(IOException.class);
 
         var others = PemFiles.certificates(open("other").authorityCertificate());
-        assertThatThrownBy(() -> IssuerDocuments.trusting(others).get(address("/good")))
+        assertThatThrownBy(() ->
+                        IssuerDocuments.trusting(others, Optional.empty()).get(address("/good")))
                 .isInstanceOf(IOException.class);
     }
 

@@ -47,7 +47,8 @@ class OpenIdAuthenticatorTest {
                             Map.of()),
                     List.of());
     private static final OpenIdIssuer SOURCE =
-            new OpenIdIssuer(ISSUER, "", List.of(), Set.of("RS256", "ES256", "PS384"));
+            new OpenIdIssuer(
+                    ISSUER, "", List.of(), Set.of("RS256", "ES256", "PS384"), Optional.empty());
 
     /// Long enough for PS512. A key of 2048 bits takes seconds.
     private static final KeyPair RSA = newKeys("RSA", 1088);
@@ -214,7 +215,9 @@ class OpenIdAuthenticatorTest {
 
     @Test
     void onlyGoogleMayLeaveOutTheScheme() {
-        var google = new OpenIdIssuer("https://accounts.google.com", "", List.of(), Set.of());
+        var google =
+                new OpenIdIssuer(
+                        "https://accounts.google.com", "", List.of(), Set.of(), Optional.empty());
 
         assertThat(google.isNamedBy("accounts.google.com")).isTrue();
         assertThat(SOURCE.isNamedBy("login.example.com/tenant")).isFalse();

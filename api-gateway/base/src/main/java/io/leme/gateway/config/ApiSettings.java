@@ -1,5 +1,6 @@
 package io.leme.gateway.config;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -126,7 +127,16 @@ public record ApiSettings(
     ///
     /// @param endpoints whether it connects to an endpoint, and not to the cluster IP
     /// @param dnsFirst whether it prefers what the DNS of its machine knows
-    public record ServiceRouting(boolean endpoints, boolean dnsFirst) {
+    /// @param egress an EgressSelectorConfiguration, which holds for kubelets and URLs too
+    public record ServiceRouting(boolean endpoints, boolean dnsFirst, Optional<Path> egress) {
         public static final ServiceRouting CLUSTER_IP = new ServiceRouting(false, false);
+
+        public ServiceRouting(boolean endpoints, boolean dnsFirst) {
+            this(endpoints, dnsFirst, Optional.empty());
+        }
+
+        public ServiceRouting through(Optional<Path> file) {
+            return new ServiceRouting(endpoints, dnsFirst, file);
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.outbound.DialOptions;
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.gateway.outbound.OutboundClient;
 import io.leme.gateway.webhook.ReviewWebhook;
@@ -30,13 +31,13 @@ public final class WebhookKubeconfig {
     /// The webhook that flags describe.
     ///
     /// @throws ConfigFileException if its kubeconfig can't be used
-    public static ReviewWebhook webhook(WebhookSettings settings) {
+    public static ReviewWebhook webhook(WebhookSettings settings, Optional<EgressProxy> egress) {
         return new ReviewWebhook(
-                read(settings.kubeconfig()), settings.version(), ReviewWebhook.MAX_TIMEOUT);
+                read(settings.kubeconfig(), egress), settings.version(), ReviewWebhook.MAX_TIMEOUT);
     }
 
     /// @throws ConfigFileException if the kubeconfig can't be used
-    public static WebhookClient read(Path file) {
+    public static WebhookClient read(Path file, Optional<EgressProxy> egress) {
         var entries = KubeconfigEntries.read(List.of(file));
         ConfigField context = entries.named("context", entries.currentContext());
         ConfigField cluster = entries.named("cluster", context.at("cluster"));
@@ -44,6 +45,9 @@ public final class WebhookKubeconfig {
         KubeconfigCluster server = KubeconfigCluster.read(cluster);
         Optional<HttpUrl> proxy = cluster.at("proxy-url").parsed(HttpUrl::parseProxy);
         WebhookUser credentials = new KubeconfigUser(user).read(server.isSecure());
+        if (proxy.isPresent() && egress.isPresent()) {
+            cluster.at("proxy-url").forbidden("the egress selection controlplane has a proxy too");
+        }
         cluster.requireValid();
         var rotated =
                 cluster.at("certificate-authority")
@@ -63,7 +67,8 @@ public final class WebhookKubeconfig {
                                 server.serverName(),
                                 Optional.empty(),
                                 proxy,
-                                true),
+                                true,
+                                egress),
                 credentials.authorization(),
                 _ -> true,
                 MAX_ANSWER_BYTES);

@@ -32,7 +32,10 @@ final class ConnectionPool {
         return new ConnectionRoute(
                 request.url().origin(),
                 options,
-                options.proxy().or(() -> proxies.proxyFor(request.url(), options.address())));
+                options.egress().isPresent()
+                        ? Optional.empty()
+                        : options.proxy()
+                                .or(() -> proxies.proxyFor(request.url(), options.address())));
     }
 
     /// An open connection, which is reserved for one request.

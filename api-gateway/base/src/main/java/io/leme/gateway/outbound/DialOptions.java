@@ -16,16 +16,28 @@ import javax.net.ssl.SSLContext;
 /// @param authorities verify the server: none for those of the system, absent to verify nothing
 /// @param identity the client certificate
 /// @param serverName that the server has to prove; empty for the URL's host
-/// @param address resolved, and dialled in place of the URL's host and port
+/// @param address dialled in place of the URL's host and port; resolved unless there is `egress`
 /// @param proxy used in place of those of the environment, and for every host
 /// @param http2 false gives concurrent requests a connection each
+/// @param egress carries every connection, in place of any other proxy
 public record DialOptions(
         Optional<List<X509Certificate>> authorities,
         Optional<Identity> identity,
         String serverName,
         Optional<InetSocketAddress> address,
         Optional<HttpUrl> proxy,
-        boolean http2) {
+        boolean http2,
+        Optional<EgressProxy> egress) {
+    public DialOptions(
+            Optional<List<X509Certificate>> authorities,
+            Optional<Identity> identity,
+            String serverName,
+            Optional<InetSocketAddress> address,
+            Optional<HttpUrl> proxy,
+            boolean http2) {
+        this(authorities, identity, serverName, address, proxy, http2, Optional.empty());
+    }
+
     /// @param authorities none for those of the system
     public static DialOptions trusting(List<X509Certificate> authorities) {
         return new DialOptions(
@@ -46,7 +58,12 @@ public record DialOptions(
         }
     }
 
+    public DialOptions through(Optional<EgressProxy> selected) {
+        return new DialOptions(authorities, identity, serverName, address, proxy, http2, selected);
+    }
+
     DialOptions withoutAddress() {
-        return new DialOptions(authorities, identity, serverName, Optional.empty(), proxy, http2);
+        return new DialOptions(
+                authorities, identity, serverName, Optional.empty(), proxy, http2, egress);
     }
 }

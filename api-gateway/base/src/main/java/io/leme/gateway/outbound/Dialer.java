@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.StandardConstants;
@@ -53,10 +54,24 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
                     new DefaultThreadFactory("outbound", true),
                     NioIoHandler.newFactory());
 
+    @FunctionalInterface
+    interface Connector<T> {
+        T connect(InetSocketAddress address, int timeoutMillis)
+                throws IOException, InterruptedException;
+    }
+
     PooledConnection dial() throws IOException, InterruptedException {
         PooledConnection connection;
         try {
-            connection = connectToAny();
+            Optional<EgressProxy> egress = route.options().egress();
+            connection =
+                    egress.isPresent()
+                            ? egress.get()
+                                    .dial(
+                                            route.options().address().orElseGet(this::endOfTunnel),
+                                            limit.left(),
+                                            this::pooled)
+                            : connectToAny();
         } catch (IOException failure) {
             throw route.proxy().isEmpty()
                     ? failure
@@ -78,19 +93,28 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
         }
     }
 
-    /// As in Go, the addresses of a host share the time, and the first failure is reported.
+    private PooledConnection pooled(Channel channel) {
+        return new PooledConnection(channel, route, http2, onIdle);
+    }
+
     private PooledConnection connectToAny() throws IOException, InterruptedException {
         List<InetSocketAddress> addresses =
                 route.proxy().isEmpty() && route.options().address().isPresent()
                         ? List.of(route.options().address().get())
-                        : lookUp(route.proxy().orElse(route.origin()));
+                        : lookUp(route.proxy().orElse(route.origin()), limit);
+        return firstOf(addresses, limit, this::connect);
+    }
+
+    /// As in Go, the addresses of a host share the time, and the first failure is reported.
+    static <T> T firstOf(List<InetSocketAddress> addresses, WaitLimit limit, Connector<T> connector)
+            throws IOException, InterruptedException {
         List<IOException> failures = new ArrayList<>();
         for (InetSocketAddress address : addresses) {
             long share =
                     Math.min(limit.left().toMillis(), MAX_CONNECT_MILLIS)
                             / (addresses.size() - failures.size());
             try {
-                return connect(address, (int) Math.max(share, MIN_CONNECT_MILLIS));
+                return connector.connect(address, (int) Math.max(share, MIN_CONNECT_MILLIS));
             } catch (SocketException failure) {
                 failures.add(
                         new IOException(
@@ -114,7 +138,7 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
     }
 
     /// The resolver of the system has a thread of its own, because it heeds no interrupt or limit.
-    private List<InetSocketAddress> lookUp(HttpUrl server)
+    static List<InetSocketAddress> lookUp(HttpUrl server, WaitLimit limit)
             throws IOException, InterruptedException {
         var lookup = new FutureTask<>(() -> InetAddress.getAllByName(server.host()));
         if (HttpUrl.literal(server.host()).isPresent()) {
@@ -136,7 +160,7 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
             throws IOException, InterruptedException {
         Channel channel = socket(timeoutMillis);
         try {
-            var _ = OutboundErrors.await(LOOPS.register(channel), limit);
+            register(channel, limit);
             if (route.proxy().filter(HttpUrl::isSecure).isPresent()) {
                 channel.pipeline().addLast(tls(route.proxy().get().host(), false));
             }
@@ -145,7 +169,7 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
                             .filter(_ -> route.forwardingProxy().isEmpty())
                             .map(proxy -> tunnel(proxy, address));
             tunnel.ifPresent(channel.pipeline()::addLast);
-            var connection = new PooledConnection(channel, route, http2, onIdle);
+            var connection = pooled(channel);
             var _ =
                     OutboundErrors.await(
                             channel.connect(tunnel.isPresent() ? endOfTunnel() : address), limit);
@@ -160,7 +184,12 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
         }
     }
 
-    private static Channel socket(int timeoutMillis) throws IOException {
+    static void register(Channel channel, WaitLimit limit)
+            throws IOException, InterruptedException {
+        var _ = OutboundErrors.await(LOOPS.register(channel), limit);
+    }
+
+    static Channel socket(int timeoutMillis) throws IOException {
         var channel = new NioSocketChannel(SocketChannel.open());
         channel.config().setKeepAlive(true).setConnectTimeoutMillis(timeoutMillis);
         for (var option :
@@ -198,10 +227,14 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
         return tunnel;
     }
 
-    /// Netty gives the handshake ten seconds, as client-go does.
     private SslHandler tls(String host, boolean offersHttp2) throws IOException {
+        return tls(route.options().tls(), host, route.origin().port(), offersHttp2);
+    }
+
+    /// Netty gives the handshake ten seconds, as client-go does.
+    static SslHandler tls(SSLContext context, String host, int port, boolean offersHttp2) {
         String name = host.replaceFirst("\\.$|%.*", "");
-        SSLEngine engine = route.options().tls().createSSLEngine(name, route.origin().port());
+        SSLEngine engine = context.createSSLEngine(name, port);
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setApplicationProtocols(

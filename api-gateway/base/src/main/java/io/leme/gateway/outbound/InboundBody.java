@@ -5,7 +5,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -26,6 +25,7 @@ final class InboundBody extends InputStream {
     private final Runnable onClose;
     private volatile @Nullable IOException failure;
     private volatile boolean ended;
+    private volatile long readTimeoutNanos = Long.MAX_VALUE;
     private ByteArrayInputStream current = new ByteArrayInputStream(new byte[0]);
 
     /// @param onRoom runs when a chunk was taken from a full buffer
@@ -36,10 +36,14 @@ final class InboundBody extends InputStream {
     }
 
     void add(byte[] chunk) {
-        if (chunk.length > 0) {
+        if (chunk.length > 0 && !ended) {
             bufferedBytes.addAndGet(chunk.length);
             chunks.add(chunk);
         }
+    }
+
+    void limitReads(long timeoutNanos) {
+        readTimeoutNanos = timeoutNanos;
     }
 
     boolean hasRoom() {
@@ -48,9 +52,11 @@ final class InboundBody extends InputStream {
 
     /// @param cause null if the body is complete
     void end(@Nullable IOException cause) {
-        failure = cause;
-        ended = true;
-        chunks.add(new byte[0]);
+        if (!ended) {
+            failure = cause;
+            ended = true;
+            chunks.add(new byte[0]);
+        }
     }
 
     /// Empty if the body is too large.
@@ -86,12 +92,11 @@ final class InboundBody extends InputStream {
     private InputStream current() throws IOException {
         try {
             if (current.available() == 0) {
-                current = new ByteArrayInputStream(next(Long.MAX_VALUE));
+                current = new ByteArrayInputStream(next(readTimeoutNanos));
             }
             return current;
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("context canceled");
+            throw OutboundErrors.canceled();
         }
     }
 

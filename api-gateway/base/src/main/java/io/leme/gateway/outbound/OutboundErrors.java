@@ -6,6 +6,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
@@ -28,6 +29,12 @@ final class OutboundErrors {
         } catch (TimeoutException _) {
             throw deadlineExceeded();
         }
+    }
+
+    /// For an interrupt in a method that can't throw it. The thread stays interrupted.
+    static IOException canceled() {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("context canceled");
     }
 
     static IOException deadlineExceeded() {

@@ -224,6 +224,7 @@ final class PooledConnection extends ChannelInboundHandlerAdapter {
                                     TimeUnit.SECONDS);
             var _ = channel.writeAndFlush(new DefaultHttp2PingFrame(0));
         } else if (event instanceof SslCloseCompletionEvent) {
+            retire();
             closeLater(channel);
         }
     }

@@ -3,7 +3,8 @@
 /// no pings, and can't dial another address than that of the URL's host.
 ///
 /// [OutboundClient] follows redirects and repeats requests. A [ConnectionPool] lends it a
-/// [PooledConnection], which a [Dialer] has made, for one [OutboundCall].
+/// [PooledConnection], which a [Dialer] has made, for one [OutboundCall]. If the [EgressSelector]
+/// names an [EgressProxy], the connection is a tunnel through it, or it fails.
 ///
 /// No message has the credentials of a URL or the value of a header field of a request.
 ///

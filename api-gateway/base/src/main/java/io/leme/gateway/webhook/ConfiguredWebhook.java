@@ -105,6 +105,7 @@ public final class ConfiguredWebhook {
             Optional<InetSocketAddress> found,
             Predicate<HttpUrl> follows) {
         WebhookUser user = connections.user(url);
+        ServiceResolver services = connections.services();
         var options =
                 new DialOptions(
                         trusted,
@@ -112,7 +113,8 @@ public final class ConfiguredWebhook {
                         service.map(ServiceReference::host).orElse(""),
                         found,
                         Optional.empty(),
-                        sharesConnections(url));
+                        sharesConnections(url),
+                        service.map(services::egressTo).orElse(services.egress().controlPlane()));
         return new WebhookClient(
                 connections.client(),
                 url,

@@ -6,6 +6,10 @@ import java.util.Optional;
 /// A port of a service, behind which a webhook or an aggregated API server answers. Connections go
 /// to the address that a [ServiceResolver] finds, and verify the name of the service.
 public record ServiceReference(String namespace, String name, int port) {
+    /// The gateway itself.
+    public static final ServiceReference GATEWAY =
+            new ServiceReference("default", "kubernetes", 443);
+
     private static final int HTTPS = 443;
 
     /// @param service as in a `clientConfig` or an `APIService`

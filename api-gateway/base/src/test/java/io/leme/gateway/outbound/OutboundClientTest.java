@@ -76,6 +76,30 @@ class OutboundClientTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "'', 0, EOF",
+        "'a|', 1, malformed HTTP response",
+        "a, 16384, malformed HTTP response"
+    })
+    void anEgressProxyMustAnswerWithABoundedHeader(String text, int times, String error)
+            throws Exception {
+        var proxy =
+                new EgressProxy(
+                        new EgressProxy.Tcp(HttpUrl.parse("http://" + host), Optional.empty()),
+                        DialObserver.NONE);
+        var target = InetSocketAddress.createUnresolved("::1", port.getLocalPort());
+        var dial = new FutureTask<>(() -> proxy.socket(target, "", Optional.empty(), PATIENT));
+        Thread.ofVirtual().start(dial);
+        ScriptedPeer server = accept();
+        assertThat(server.readHeader()).startsWith("CONNECT [::1]:" + target.getPort() + " HTTP");
+
+        server.write(text.replace("|", "\r\n\r\n").repeat(times));
+        server.socket().shutdownOutput();
+
+        assertThatThrownBy(dial::get).hasMessageEndingWith(error);
+    }
+
+    @ParameterizedTest
     @CsvSource({"301,GET", "302,GET", "303,GET", "307,POST", "308,POST"})
     void onlySomeRedirectsKeepTheBody(int status, String method) throws Exception {
         Future<String> call = call("POST", "http://" + host);

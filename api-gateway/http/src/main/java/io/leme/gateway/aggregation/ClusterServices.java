@@ -3,6 +3,7 @@ package io.leme.gateway.aggregation;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.aggregation.ServiceEndpoints.ReadyEndpoint;
+import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.backend.ServiceBackend;
@@ -24,12 +25,10 @@ import java.util.random.RandomGenerator;
 ///
 /// Threads: any.
 public final class ClusterServices implements ServiceResolver {
-    private static final ServiceReference GATEWAY =
-            new ServiceReference("default", "kubernetes", 443);
 
     private final ServiceEndpoints endpoints;
     private final SimulatedServices simulation;
-    private final Target target;
+    private final Routing routing;
     private final InetSocketAddress gateway;
     private final HostLookup hosts;
     private final RandomGenerator random;
@@ -42,6 +41,9 @@ public final class ClusterServices implements ServiceResolver {
         ENDPOINT
     }
 
+    /// Where the connections go, and through which proxy.
+    public record Routing(Target target, EgressSelector egress) {}
+
     /// Finds the address of a host name, or parses an address.
     @FunctionalInterface
     public interface HostLookup {
@@ -53,13 +55,13 @@ public final class ClusterServices implements ServiceResolver {
     public ClusterServices(
             ObjectLookup objects,
             SimulatedServices simulation,
-            Target target,
+            Routing routing,
             InetSocketAddress gateway,
             HostLookup hosts,
             RandomGenerator random) {
         this.endpoints = new ServiceEndpoints(objects);
         this.simulation = simulation;
-        this.target = target;
+        this.routing = routing;
         this.gateway =
                 gateway.getAddress().isAnyLocalAddress()
                         ? new InetSocketAddress(InetAddress.getLoopbackAddress(), gateway.getPort())
@@ -82,7 +84,17 @@ public final class ClusterServices implements ServiceResolver {
                 Optional<ServiceBackend> named = byDns(service).map(ServiceBackend.Network::new);
                 return named.isPresent() ? named.get() : ClusterServices.this.backend(service);
             }
+
+            @Override
+            public EgressSelector egress() {
+                return routing.egress();
+            }
         };
+    }
+
+    @Override
+    public EgressSelector egress() {
+        return routing.egress();
     }
 
     private Optional<InetSocketAddress> byDns(ServiceReference service) {
@@ -105,7 +117,7 @@ public final class ClusterServices implements ServiceResolver {
 
     @Override
     public InetSocketAddress resolve(ServiceReference service) throws IOException {
-        if (service.equals(GATEWAY)) {
+        if (service.equals(ServiceReference.GATEWAY)) {
             return gateway;
         }
         JsonNode spec =
@@ -114,7 +126,7 @@ public final class ClusterServices implements ServiceResolver {
                         .orElseThrow(() ->
                                 new IOException("service \"" + service.name() + "\" not found"))
                         .path("spec");
-        return switch (target) {
+        return switch (routing.target()) {
             case CLUSTER_IP -> clusterAddress(service, spec);
             case ENDPOINT -> endpoint(service, spec);
         };
@@ -160,6 +172,10 @@ public final class ClusterServices implements ServiceResolver {
     }
 
     private InetSocketAddress address(String host, int port) throws IOException {
+        if (egress().cluster().isPresent()) {
+            // The name is one of the network behind the proxy.
+            return InetSocketAddress.createUnresolved(host, port);
+        }
         try {
             return new InetSocketAddress(hosts.find(host), port);
         } catch (UnknownHostException unknown) {

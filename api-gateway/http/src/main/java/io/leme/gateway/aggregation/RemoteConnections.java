@@ -93,7 +93,8 @@ public final class RemoteConnections {
                         api.service().host(),
                         Optional.of(address),
                         Optional.empty(),
-                        true));
+                        true,
+                        services.egressTo(api.service())));
     }
 
     private List<X509Certificate> authorities() throws IOException {

@@ -3,6 +3,7 @@ package io.leme.gateway.aggregation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
@@ -83,7 +84,7 @@ class ClusterServicesTest extends EngineFixture {
         return new ClusterServices(
                 new CatalogLookup(() -> catalog),
                 SimulatedServices.NONE,
-                target,
+                new ClusterServices.Routing(target, EgressSelector.NONE),
                 new InetSocketAddress(6443),
                 this::find,
                 new Random(7));

@@ -18,6 +18,9 @@ import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
+import io.leme.gateway.outbound.DialObserver;
+import io.leme.gateway.outbound.EgressSelector;
+import io.leme.gateway.outbound.EgressSelectorFile;
 import io.leme.gateway.server.CredentialFiles;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.GatewaySettings;
@@ -50,10 +53,11 @@ public final class NamedFiles {
             checkCertificates(settings);
             settings.tokenKeys().ifPresent(NamedFiles::checkTokenKeys);
             read(settings.storage().encryption().file(), EncryptionFile::read);
-            checkAudit(settings.audit());
+            EgressSelector egress = egress(settings.api());
+            checkAudit(settings.audit(), egress);
             checkAdmission(settings.api());
-            checkProviders(settings.api());
-            checkAuthorization(settings.api().authorization());
+            checkProviders(settings.api(), egress);
+            checkAuthorization(settings.api().authorization(), egress);
         } catch (PkiException | ConfigFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
@@ -64,7 +68,7 @@ public final class NamedFiles {
         try {
             checkTokens(settings.tokens());
             read(settings.gateway().encryption().file(), EncryptionFile::read);
-            checkAudit(settings.gateway().audit());
+            checkAudit(settings.gateway().audit(), EgressSelector.NONE);
             checkAdmission(settings.api());
         } catch (PkiException | ConfigFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
@@ -78,9 +82,21 @@ public final class NamedFiles {
         read(tokens, file -> CredentialFiles.tokenFile(file, TokenScope.STANDARD));
     }
 
-    private static void checkAudit(AuditSettings audit) {
+    /// The checks of other files depend on this one, so it can't be a pipe.
+    private static EgressSelector egress(ApiSettings api) {
+        Optional<Path> file = api.routing().egress();
+        if (file.isPresent() && !Files.isRegularFile(file.get())) {
+            throw new ConfigFileException(file.get(), "must be a regular file");
+        }
+        return file.map(each -> EgressSelectorFile.read(each, DialObserver.NONE))
+                .orElse(EgressSelector.NONE);
+    }
+
+    private static void checkAudit(AuditSettings audit, EgressSelector egress) {
         read(audit.policy(), AuditPolicyFile::read);
-        read(audit.webhook().map(AuditSettings.Webhook::kubeconfig), WebhookKubeconfig::read);
+        read(
+                audit.webhook().map(AuditSettings.Webhook::kubeconfig),
+                file -> WebhookKubeconfig.read(file, egress.controlPlane()));
     }
 
     private static void checkAdmission(ApiSettings api) {
@@ -147,28 +163,34 @@ public final class NamedFiles {
         }
     }
 
-    private static void checkProviders(ApiSettings api) {
+    private static void checkProviders(ApiSettings api, EgressSelector egress) {
         IdentityProviders providers = api.providers();
         read(providers.openId().flatMap(OpenIdSettings::authority), PemFiles::certificates);
-        read(providers.file(), file -> CredentialFiles.checkConfiguration(file, api));
-        providers.webhook().ifPresent(NamedFiles::checkWebhook);
+        read(providers.file(), file -> CredentialFiles.checkConfiguration(file, api, egress));
+        providers.webhook().ifPresent(each -> checkWebhook(each, egress));
     }
 
-    private static void checkAuthorization(AuthorizationSettings settings) {
+    private static void checkAuthorization(AuthorizationSettings settings, EgressSelector egress) {
         if (settings instanceof AuthorizationSettings.ByFlags flags) {
-            flags.webhook().ifPresent(NamedFiles::checkWebhook);
+            flags.webhook().ifPresent(each -> checkWebhook(each, egress));
         } else if (settings instanceof AuthorizationSettings.ByFile(Path path)) {
             var neverAsked = new AuthorizerChain.Watching(new BuiltInRules(), new BuiltInRules());
             read(
                     Optional.of(path),
                     file ->
                             new AuthorizationFile(
-                                    file, neverAsked, Clock.systemUTC(), System::nanoTime));
+                                    file,
+                                    neverAsked,
+                                    Clock.systemUTC(),
+                                    System::nanoTime,
+                                    egress.controlPlane()));
         }
     }
 
-    private static void checkWebhook(WebhookSettings webhook) {
-        read(Optional.of(webhook.kubeconfig()), _ -> WebhookKubeconfig.webhook(webhook));
+    private static void checkWebhook(WebhookSettings webhook, EgressSelector egress) {
+        read(
+                Optional.of(webhook.kubeconfig()),
+                _ -> WebhookKubeconfig.webhook(webhook, egress.controlPlane()));
     }
 
     private static void read(Optional<Path> file, Consumer<Path> reader) {

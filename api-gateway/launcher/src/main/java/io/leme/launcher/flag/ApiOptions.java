@@ -34,7 +34,7 @@ final class ApiOptions {
                 tokens,
                 line.isOn("--enable-bootstrap-token-auth"),
                 AccessOptions.providers(line, tokens.issuers()),
-                routing(line),
+                routing(line).through(FlagChecks.file(line, "--egress-selector-config-file")),
                 maxRuleAge(line),
                 activity(line, Activity.Upkeep.UNLESS_TAKEN_OVER, true));
     }

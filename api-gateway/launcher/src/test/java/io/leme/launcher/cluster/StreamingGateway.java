@@ -33,6 +33,7 @@ import io.leme.gateway.http.filter.RuleFreshness;
 import io.leme.gateway.http.resource.ResourceHandler;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -99,12 +100,18 @@ final class StreamingGateway implements AutoCloseable {
     final Map<Integer, ServiceBackend.LocalProgram> programs = new ConcurrentHashMap<>();
 
     private final Path folder;
+    private final Optional<EgressProxy> egress;
     private final ResourceCatalog catalog;
     private final RequestDeadlineFilter deadlines =
             new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
     private final ArmeriaServer server;
 
     StreamingGateway(Path folder) throws Exception {
+        this(folder, Optional.empty());
+    }
+
+    StreamingGateway(Path folder, Optional<EgressProxy> egress) throws Exception {
+        this.egress = egress;
         this.folder = folder;
         this.keys = PkiDirectory.open(folder.resolve("pki"), Clock.systemUTC(), new SecureRandom());
         var store = new HeapKeySpace();
@@ -176,13 +183,14 @@ final class StreamingGateway implements AutoCloseable {
                         List.of("InternalIP"),
                         Duration.ofMinutes(1),
                         Optional.empty());
-        Backends real = Backends.of(settings, _ -> {});
+        Backends real = Backends.of(settings, _ -> {}, egress);
         return new Backends(
                 settings,
                 real.tls(),
                 address ->
                         address.isLoopbackAddress()
-                                && (proxiesToLoopback || real.proxyable().test(address)));
+                                && (proxiesToLoopback || real.proxyable().test(address)),
+                egress);
     }
 
     private Handler chain(Handler routes) throws IOException {

@@ -89,7 +89,7 @@ class GatewayOptionsTest {
                 "--disable-admission-plugins=Foo | there is no plugin Foo",
                 "--max-rule-age=500ms | --max-rule-age must be at least 1s, or 0s for no limit",
                 "--v=much | --v: much is not a number",
-                "--egress-selector-config-file=f | --egress-selector-config-file is not supported",
+                "--egress-selector-config-file=f | f is not a file that can be read",
                 "--enable-garbage-collector=false | --enable-garbage-collector is not supported",
                 "--etcd-servers-overrides=events#http://a:1 | is not of the form GROUP/RESOURCE#",
                 "--etcd-servers-overrides=/events#a:1 | is not of the form http[s]://HOST:PORT",

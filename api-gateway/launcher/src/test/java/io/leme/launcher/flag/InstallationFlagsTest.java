@@ -1,7 +1,6 @@
 package io.leme.launcher.flag;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
@@ -30,12 +29,14 @@ class InstallationFlagsTest {
     }
 
     @Test
-    void theTunnelOfK3sIsRefused() throws IOException {
+    void theTunnelOfK3sIsAccepted() throws IOException {
         List<String> arguments = arguments("k3s");
-        arguments.add("--egress-selector-config-file=egress-selector-config.yaml");
+        Path file = Files.createFile(root.resolve("egress-selector-config.yaml"));
+        arguments.add("--egress-selector-config-file=" + file);
 
-        assertThatThrownBy(() -> GatewaySettings.of(GatewaySettings.commandLine(arguments)))
-                .hasMessageContaining("--egress-selector-config-file is not supported");
+        GatewaySettings settings = GatewaySettings.of(GatewaySettings.commandLine(arguments));
+
+        assertThat(settings.api().routing().egress()).contains(file);
     }
 
     /// Each file that a flag names is created below the root.

@@ -14,6 +14,7 @@ import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.controller.QuotaFences;
 import io.leme.gateway.controller.ResourceQuotaController;
+import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.webhook.ServiceResolver;
@@ -70,12 +71,15 @@ record AccessStage(
                         api.anonymous(),
                         api.release().features(),
                         closer,
-                        context.wallClock(),
-                        context.nanoTime());
+                        new AuthorizationWiring.WebhookContext(
+                                context.wallClock(),
+                                context.nanoTime(),
+                                context.egress().controlPlane()));
 
         Authorizer authorizer = authorization.authorizer();
         var simulation = new DeferredSimulation();
-        ServiceResolver services = services(api.routing(), listen, lookup, simulation);
+        ServiceResolver services =
+                services(api.routing(), context.egress(), listen, lookup, simulation);
         var types = new CatalogTypes(catalog, context.schemas());
         var inputs =
                 new AdmissionWiring.Inputs(
@@ -114,6 +118,7 @@ record AccessStage(
 
     private static ServiceResolver services(
             ApiSettings.ServiceRouting routing,
+            EgressSelector egress,
             InetSocketAddress listen,
             CatalogLookup lookup,
             SimulatedServices simulation) {
@@ -123,7 +128,12 @@ record AccessStage(
                         : ClusterServices.Target.CLUSTER_IP;
         var cluster =
                 new ClusterServices(
-                        lookup, simulation, target, listen, InetAddress::getByName, new Random());
+                        lookup,
+                        simulation,
+                        new ClusterServices.Routing(target, egress),
+                        listen,
+                        InetAddress::getByName,
+                        new Random());
         return routing.dnsFirst() ? cluster.afterDns() : cluster;
     }
 

@@ -38,7 +38,11 @@ final class AuditWiring {
             return AuditTrail.NONE;
         }
         // Read first, so that an error leaves no log open.
-        var client = settings.webhook().map(each -> WebhookKubeconfig.read(each.kubeconfig()));
+        var client =
+                settings.webhook()
+                        .map(each ->
+                                WebhookKubeconfig.read(
+                                        each.kubeconfig(), context.egress().controlPlane()));
         var metrics = new AuditMetrics(context.metrics());
         MemoryBudget memory = context.memory();
         List<AuditBackend> backends = new ArrayList<>();

@@ -116,7 +116,11 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         if (providers.file().isPresent()) {
             var file =
                     new AuthenticationFile(
-                            providers.file().get(), scope, context.wallClock(), context.nanoTime());
+                            providers.file().get(),
+                            scope,
+                            context.egress(),
+                            context.wallClock(),
+                            context.nanoTime());
             context.closer()
                     .add(
                             PeriodicTask.start(
@@ -126,17 +130,17 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         }
         providers
                 .webhook()
-                .map(each -> webhook(each, scope, context.wallClock()))
+                .map(each -> webhook(each, scope, context))
                 .ifPresent(authenticators::add);
         return Authenticator.firstOf(authenticators)
                 .orWithoutCredentials(anonymousResult(api.anonymous(), anonymous));
     }
 
     private static Authenticator webhook(
-            WebhookSettings settings, TokenScope scope, InstantSource clock) {
+            WebhookSettings settings, TokenScope scope, WiringContext context) {
         return new WebhookTokenAuthenticator(
-                WebhookKubeconfig.webhook(settings),
-                new ReviewCache(clock),
+                WebhookKubeconfig.webhook(settings, context.egress().controlPlane()),
+                new ReviewCache(context.wallClock()),
                 settings.acceptedTtl(),
                 scope);
     }
@@ -148,7 +152,8 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                         settings.issuer(),
                         "",
                         settings.authority().map(PemFiles::certificates).orElse(List.of()),
-                        Set.copyOf(settings.algorithms()));
+                        Set.copyOf(settings.algorithms()),
+                        Optional.empty());
         List<TokenRule> required = new ArrayList<>();
         settings.required()
                 .forEach((claim, value) -> required.add(TokenRule.requiredClaim(claim, value)));

@@ -15,6 +15,7 @@ import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.machinery.meta.release.Features;
@@ -37,14 +38,18 @@ final class AuthorizationWiring {
     private final boolean simulates;
     private volatile @Nullable BootstrapRoles standardRoles;
 
+    /// What webhook authorizers need.
+    record WebhookContext(
+            InstantSource clock, LongSupplier nanoTime, Optional<EgressProxy> egress) {}
+
     /// @param closer receives all that is started
     AuthorizationWiring(
             AuthorizationSettings settings,
             AnonymousAccess anonymous,
             Features features,
             Closer closer,
-            InstantSource clock,
-            LongSupplier nanoTime) {
+            WebhookContext webhooks) {
+        InstantSource clock = webhooks.clock();
         this.features = features;
         this.nodes = new NodeAuthorizer(features);
         boolean opensHealth = anonymous == AnonymousAccess.HEALTH_AND_VERSION;
@@ -58,12 +63,21 @@ final class AuthorizationWiring {
         this.chain =
                 switch (settings) {
                     case AuthorizationSettings.ByFlags flags ->
-                            AuthorizerChain.of(flags, watching, clock);
+                            AuthorizerChain.of(flags, watching, clock, webhooks.egress());
                     case AuthorizationSettings.OfSimulation _ ->
                             AuthorizerChain.of(
-                                    AuthorizationSettings.ByFlags.STANDARD, watching, clock);
+                                    AuthorizationSettings.ByFlags.STANDARD,
+                                    watching,
+                                    clock,
+                                    webhooks.egress());
                     case AuthorizationSettings.ByFile(Path path) -> {
-                        var file = new AuthorizationFile(path, watching, clock, nanoTime);
+                        var file =
+                                new AuthorizationFile(
+                                        path,
+                                        watching,
+                                        clock,
+                                        webhooks.nanoTime(),
+                                        webhooks.egress());
                         closer.add(
                                 PeriodicTask.start(
                                         "authorization-config",

@@ -8,6 +8,7 @@ import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.openid.AuthenticationFile;
+import io.leme.gateway.outbound.EgressSelector;
 import io.leme.machinery.pki.PemFiles;
 import java.nio.file.Path;
 import java.security.PrivateKey;
@@ -59,9 +60,9 @@ public final class CredentialFiles {
     }
 
     /// Checks an AuthenticationConfiguration, and that the settings don't contradict it.
-    public static void checkConfiguration(Path file, ApiSettings api) {
+    public static void checkConfiguration(Path file, ApiSettings api, EgressSelector egress) {
         TokenScope scope = AuthenticationWiring.scope(api.tokens());
-        var ofFile = AuthenticationFile.check(file, scope);
+        var ofFile = AuthenticationFile.check(file, scope, egress);
         var _ = AuthenticationWiring.anonymousResult(api.anonymous(), ofFile);
     }
 }

@@ -120,7 +120,11 @@ final class GatewayRoutes {
                                         exchange::warn, () -> stored.handle(exchange));
         var binding = new KubeletClientBinding(catalog, api.access().authorizer());
         boolean createsRoles = api.controllers().roles().isPresent();
-        var backends = Backends.of(kubelets, createsRoles ? binding::ensure : _ -> {});
+        var backends =
+                Backends.of(
+                        kubelets,
+                        createsRoles ? binding::ensure : _ -> {},
+                        api.context().egress().cluster());
         AdmissionChain admission = api.registry().builtIn().dependencies().admission();
         return new ConnectHandler(
                 catalog::enabled, admission, backends, simulation, api.context().memory(), objects);

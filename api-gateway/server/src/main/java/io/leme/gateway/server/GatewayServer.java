@@ -18,8 +18,11 @@ import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.inprocess.ServedApi;
+import io.leme.gateway.outbound.EgressSelector;
+import io.leme.gateway.outbound.EgressSelectorFile;
 import io.leme.gateway.server.snapshot.ClusterSnapshots;
 import io.leme.gateway.server.snapshot.ResetParticipant;
+import io.leme.gateway.telemetry.EgressMetrics;
 import io.leme.gateway.telemetry.MemoryMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.StateMetrics;
@@ -191,6 +194,13 @@ public final class GatewayServer implements AutoCloseable {
             throws IOException, InterruptedException {
         starting = Thread.currentThread();
         try {
+            var metrics = new RequestMetrics(NANO_TIME);
+            EgressSelector egress =
+                    settings.api()
+                            .routing()
+                            .egress()
+                            .map(file -> EgressSelectorFile.read(file, new EgressMetrics(metrics)))
+                            .orElse(EgressSelector.NONE);
             var context =
                     new WiringContext(
                             schemas,
@@ -198,10 +208,11 @@ public final class GatewayServer implements AutoCloseable {
                             clock,
                             WALL_CLOCK,
                             NANO_TIME,
-                            new RequestMetrics(NANO_TIME),
+                            metrics,
                             checks.lifecycle(),
                             new Closer(),
-                            gate);
+                            gate,
+                            egress);
             return serve(
                     closer.add(ApiWiring.open(settings, address().getPort(), context)), extend);
         } catch (IOException | RuntimeException e) {

@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
@@ -17,6 +18,7 @@ import java.util.function.LongSupplier;
 /// @param lifecycle receives health checks and shutdown hooks
 /// @param closer receives all that a stage starts
 /// @param gate that controllers and writes pass
+/// @param egress the proxies of outbound connections
 record WiringContext(
         KindSchemas schemas,
         MemoryBudget memory,
@@ -26,4 +28,5 @@ record WiringContext(
         RequestMetrics metrics,
         Lifecycle lifecycle,
         Closer closer,
-        WorkGate gate) {}
+        WorkGate gate,
+        EgressSelector egress) {}

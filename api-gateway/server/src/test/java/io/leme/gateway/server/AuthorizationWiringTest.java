@@ -19,6 +19,7 @@ import io.leme.machinery.meta.release.Features;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
@@ -94,8 +95,8 @@ class AuthorizationWiringTest extends EngineFixture {
                 anonymous,
                 Features.STANDARD,
                 closer,
-                InstantSource.system(),
-                () -> 0);
+                new AuthorizationWiring.WebhookContext(
+                        InstantSource.system(), () -> 0, Optional.empty()));
     }
 
     private Authorizer start(AnonymousAccess anonymous) throws InterruptedException {

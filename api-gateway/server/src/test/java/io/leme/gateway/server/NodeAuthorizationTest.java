@@ -91,8 +91,8 @@ class NodeAuthorizationTest extends EngineFixture {
                         AnonymousAccess.BY_ROLES,
                         Features.STANDARD,
                         closer,
-                        InstantSource.system(),
-                        () -> 0);
+                        new AuthorizationWiring.WebhookContext(
+                                InstantSource.system(), () -> 0, Optional.empty()));
         wiring.follow(catalog);
         assertThat(wiring.followNodes(catalog)).isEmpty();
 
@@ -123,8 +123,8 @@ class NodeAuthorizationTest extends EngineFixture {
                         AnonymousAccess.BY_ROLES,
                         Features.STANDARD,
                         closer,
-                        InstantSource.system(),
-                        () -> 0);
+                        new AuthorizationWiring.WebhookContext(
+                                InstantSource.system(), () -> 0, Optional.empty()));
         wiring.follow(catalog);
         wiring.startRoles(Set.of(), catalog).awaitDone();
         return wiring.authorizer();

@@ -270,6 +270,8 @@ public final class GatewayCommands {
             --kubelet-preferred-address-types TYPES = \
             Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP  Node address types, in order.
             --kubelet-timeout DURATION = 5s  Timeout for connecting to a kubelet.
+            --egress-selector-config-file FILE  Proxies, such as Konnectivity, for connections
+                to kubelets, webhooks and aggregated API servers.
             """;
 
     public static final CommandSpec UP =

@@ -13,6 +13,7 @@ import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.webhook.ReviewCache;
 import io.leme.gateway.webhook.ReviewWebhook;
 import io.leme.machinery.meta.User;
@@ -38,6 +39,7 @@ public final class AuthorizationFile implements Authorizer {
 
     private final AuthorizerChain.Watching watching;
     private final InstantSource clock;
+    private final Optional<EgressProxy> egress;
     private final AccessExpressions language;
     private final ReloadedFile<AuthorizerChain> current;
 
@@ -66,7 +68,9 @@ public final class AuthorizationFile implements Authorizer {
             Path file,
             AuthorizerChain.Watching watching,
             InstantSource clock,
-            LongSupplier nanoTime) {
+            LongSupplier nanoTime,
+            Optional<EgressProxy> egress) {
+        this.egress = egress;
         this.language = AccessExpressions.ofAccessReview(nanoTime);
         this.watching = watching;
         this.clock = clock;
@@ -153,7 +157,8 @@ public final class AuthorizationFile implements Authorizer {
         Path kubeconfig = kubeconfig(webhook.connectionInfo);
         return () ->
                 new WebhookAuthorizer(
-                        new ReviewWebhook(WebhookKubeconfig.read(kubeconfig), version, timeout),
+                        new ReviewWebhook(
+                                WebhookKubeconfig.read(kubeconfig, egress), version, timeout),
                         new ReviewCache(clock),
                         authorized,
                         unauthorized,

@@ -11,6 +11,7 @@ import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.webhook.ReviewCache;
 import io.leme.machinery.meta.User;
 import java.time.InstantSource;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// The configured authorizers, combined with the built-in ones.
 ///
@@ -32,7 +34,10 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
 
     /// @throws ConfigFileException if the kubeconfig of the webhook can't be used
     public static AuthorizerChain of(
-            AuthorizationSettings.ByFlags flags, Watching watching, InstantSource clock) {
+            AuthorizationSettings.ByFlags flags,
+            Watching watching,
+            InstantSource clock,
+            Optional<EgressProxy> egress) {
         List<String> names =
                 flags.modes().stream()
                         .map(mode ->
@@ -43,7 +48,7 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
         return of(
                 flags.modes(),
                 names,
-                flags.webhook().map(each -> webhook(each, clock)).stream().toList(),
+                flags.webhook().map(each -> webhook(each, clock, egress)).stream().toList(),
                 watching);
     }
 
@@ -75,9 +80,10 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
         return new AuthorizerChain(modes, Authorizer.anyOf(chain));
     }
 
-    private static Authorizer webhook(WebhookSettings settings, InstantSource clock) {
+    private static Authorizer webhook(
+            WebhookSettings settings, InstantSource clock, Optional<EgressProxy> egress) {
         return new WebhookAuthorizer(
-                WebhookKubeconfig.webhook(settings),
+                WebhookKubeconfig.webhook(settings, egress),
                 new ReviewCache(clock),
                 settings.acceptedTtl(),
                 settings.refusedTtl(),

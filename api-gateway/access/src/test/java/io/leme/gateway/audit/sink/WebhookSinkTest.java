@@ -64,7 +64,8 @@ class WebhookSinkTest {
                         .formatted(
                                 cluster.replace(
                                         "$HOST", "127.0.0.1:" + receiver.getAddress().getPort()));
-        return WebhookKubeconfig.read(Files.writeString(folder.resolve("config"), kubeconfig));
+        return WebhookKubeconfig.read(
+                Files.writeString(folder.resolve("config"), kubeconfig), Optional.empty());
     }
 
     @AfterEach

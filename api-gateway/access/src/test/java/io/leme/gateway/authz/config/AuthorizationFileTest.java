@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -225,6 +226,7 @@ class AuthorizationFileTest {
                 server.write("authz.yaml", text.replace("$FILE", server.kubeconfig("").toString())),
                 new AuthorizerChain.Watching(roles, roles),
                 () -> now,
-                () -> 0);
+                () -> 0,
+                Optional.empty());
     }
 }

@@ -126,7 +126,8 @@ final class PodSections {
         section.requireValid();
         var webhook =
                 new ReviewWebhook(
-                        WebhookKubeconfig.read(kubeconfig.orElseThrow()),
+                        // As in kube-apiserver, no egress selection applies.
+                        WebhookKubeconfig.read(kubeconfig.orElseThrow(), Optional.empty()),
                         "v1alpha1",
                         ReviewWebhook.MAX_TIMEOUT,
                         backoff);

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.leme.gateway.outbound.RawProtobuf;
 import io.leme.gateway.telemetry.EncryptionMetrics;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -31,17 +32,17 @@ final class KmsChannel implements AutoCloseable {
 
     private static final int MAX_RESPONSE_BYTES = 128 * 1024;
 
-    private static final MethodDescriptor.Marshaller<KmsMessage> MARSHALLER =
+    private static final MethodDescriptor.Marshaller<RawProtobuf> MARSHALLER =
             new MethodDescriptor.Marshaller<>() {
                 @Override
-                public InputStream stream(KmsMessage message) {
+                public InputStream stream(RawProtobuf message) {
                     return new ByteArrayInputStream(message.toByteArray());
                 }
 
                 @Override
-                public KmsMessage parse(InputStream bytes) {
+                public RawProtobuf parse(InputStream bytes) {
                     try {
-                        return KmsMessage.parse(bytes.readAllBytes());
+                        return RawProtobuf.parse(bytes.readAllBytes());
                     } catch (IOException e) {
                         throw Status.INTERNAL
                                 .withDescription("invalid protobuf")
@@ -87,7 +88,7 @@ final class KmsChannel implements AutoCloseable {
                         .build();
     }
 
-    static MethodDescriptor<KmsMessage, KmsMessage> method(String name) {
+    static MethodDescriptor<RawProtobuf, RawProtobuf> method(String name) {
         return MethodDescriptor.newBuilder(MARSHALLER, MARSHALLER)
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
@@ -95,7 +96,7 @@ final class KmsChannel implements AutoCloseable {
     }
 
     /// Waits for the plugin, at most for its timeout.
-    KmsMessage call(String name, KmsMessage request) throws KmsFailure {
+    RawProtobuf call(String name, RawProtobuf request) throws KmsFailure {
         // After a long absence of the plugin, gRPC would wait for minutes before it tries again.
         channel.resetConnectBackoff();
         CallOptions options =

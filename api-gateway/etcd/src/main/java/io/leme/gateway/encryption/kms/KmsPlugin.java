@@ -1,6 +1,7 @@
 package io.leme.gateway.encryption.kms;
 
 import com.google.protobuf.ByteString;
+import io.leme.gateway.outbound.RawProtobuf;
 import java.io.IOException;
 import java.util.UUID;
 
@@ -11,19 +12,19 @@ record KmsPlugin(KmsChannel channel) {
     record State(String version, String health, String keyId) {}
 
     State status() throws KmsFailure {
-        KmsMessage response = channel.call("Status", KmsMessage.EMPTY);
+        RawProtobuf response = channel.call("Status", RawProtobuf.EMPTY);
         return new State(response.text(1), response.text(2), response.text(3));
     }
 
     SealedKey encrypt(byte[] seed) throws IOException {
-        KmsMessage request = KmsMessage.EMPTY.with(1, ByteString.copyFrom(seed)).with(2, uid());
-        KmsMessage response = channel.call("Encrypt", request);
+        RawProtobuf request = RawProtobuf.EMPTY.with(1, ByteString.copyFrom(seed)).with(2, uid());
+        RawProtobuf response = channel.call("Encrypt", request);
         return new SealedKey(response.text(2), response.bytes(1), response.map(3), SealedKey.SEED);
     }
 
     byte[] decrypt(SealedKey key) throws KmsFailure {
-        KmsMessage request =
-                KmsMessage.EMPTY
+        RawProtobuf request =
+                RawProtobuf.EMPTY
                         .with(1, key.ciphertext())
                         .with(2, uid())
                         .with(3, key.keyId())

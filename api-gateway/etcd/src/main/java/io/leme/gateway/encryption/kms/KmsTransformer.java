@@ -5,6 +5,7 @@ import com.google.common.cache.CacheBuilder;
 import com.google.common.util.concurrent.UncheckedExecutionException;
 import io.leme.gateway.encryption.cipher.AesGcm;
 import io.leme.gateway.encryption.cipher.ValueCipher;
+import io.leme.gateway.outbound.RawProtobuf;
 import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.telemetry.EncryptionMetrics;
 import io.leme.machinery.codec.WireBuffer;
@@ -105,7 +106,7 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
 
     @Override
     public Plain fromStorage(String key, byte[] stored) throws IOException {
-        KmsMessage object = KmsMessage.parse(stored);
+        RawProtobuf object = RawProtobuf.parse(stored);
         SealedKey sealed = SealedKey.of(object);
         byte[] data = object.bytes(SealedKey.DATA_FIELD).toByteArray();
         if (data.length == 0) {

@@ -1,6 +1,7 @@
 package io.leme.gateway.encryption.kms;
 
 import com.google.protobuf.ByteString;
+import io.leme.gateway.outbound.RawProtobuf;
 import io.leme.machinery.meta.format.NameRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ record SealedKey(
     private static final int MAX_FIELD_BYTES = 1024;
     private static final int MAX_ANNOTATION_BYTES = 32 * 1024;
 
-    static SealedKey of(KmsMessage object) throws IOException {
+    static SealedKey of(RawProtobuf object) throws IOException {
         return new SealedKey(
                 object.text(KEY_ID_FIELD),
                 object.bytes(CIPHERTEXT_FIELD),
@@ -40,11 +41,11 @@ record SealedKey(
 
     /// The bytes that follow the data of a value.
     byte[] toFields() {
-        return KmsMessage.EMPTY
+        return RawProtobuf.EMPTY
                 .with(KEY_ID_FIELD, keyId)
                 .with(CIPHERTEXT_FIELD, ciphertext)
                 .with(ANNOTATIONS_FIELD, annotations)
-                .with(TYPE_FIELD, (int) type)
+                .with(TYPE_FIELD, type)
                 .toByteArray();
     }
 

@@ -6,6 +6,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCalls;
+import io.leme.gateway.outbound.RawProtobuf;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -65,7 +66,7 @@ public final class FakeKmsPlugin implements AutoCloseable {
         serve(
                 service,
                 "Status",
-                _ -> KmsMessage.EMPTY.with(1, version).with(2, health).with(3, keyId));
+                _ -> RawProtobuf.EMPTY.with(1, version).with(2, health).with(3, keyId));
         serve(service, "Encrypt", this::encrypt);
         serve(service, "Decrypt", this::decrypt);
         server =
@@ -79,7 +80,7 @@ public final class FakeKmsPlugin implements AutoCloseable {
     }
 
     private interface Method {
-        KmsMessage answer(KmsMessage request) throws IOException;
+        RawProtobuf answer(RawProtobuf request) throws IOException;
     }
 
     private static void serve(ServerServiceDefinition.Builder service, String name, Method method) {
@@ -95,16 +96,16 @@ public final class FakeKmsPlugin implements AutoCloseable {
                 }));
     }
 
-    private KmsMessage encrypt(KmsMessage request) {
+    private RawProtobuf encrypt(RawProtobuf request) {
         encryptions.incrementAndGet();
         String id = encryptionKeyId.orElse(keyId);
-        return KmsMessage.EMPTY
+        return RawProtobuf.EMPTY
                 .with(1, xor(request.bytes(1), id))
                 .with(2, id)
                 .with(3, new TreeMap<>(Map.of(annotationName, ANNOTATION)));
     }
 
-    private KmsMessage decrypt(KmsMessage request) throws IOException {
+    private RawProtobuf decrypt(RawProtobuf request) throws IOException {
         decryptions.incrementAndGet();
         if (!decryption.isOk()) {
             throw decryption.asRuntimeException();
@@ -113,7 +114,7 @@ public final class FakeKmsPlugin implements AutoCloseable {
                 || !request.map(4).equals(Map.of(annotationName, ANNOTATION))) {
             throw Status.INVALID_ARGUMENT.asRuntimeException();
         }
-        return KmsMessage.EMPTY.with(1, xor(request.bytes(1), request.text(3)));
+        return RawProtobuf.EMPTY.with(1, xor(request.bytes(1), request.text(3)));
     }
 
     static ByteString xor(ByteString text, String keyId) {

@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
 import io.leme.gateway.encryption.cipher.AesGcm;
+import io.leme.gateway.outbound.RawProtobuf;
 import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.telemetry.EncryptionMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
@@ -146,7 +147,7 @@ class KmsTransformerTest {
     void valuesWithAPlainKeyAreReadAndStale() throws IOException {
         byte[] secret = new byte[32];
         var object =
-                KmsMessage.EMPTY
+                RawProtobuf.EMPTY
                         .with(
                                 1,
                                 ByteString.copyFrom(

@@ -25,6 +25,7 @@ final class BackendFailure {
             case ConnectException _, NoRouteToHostException _ ->
                     "connect: " + message.toLowerCase(Locale.ROOT);
             case SocketTimeoutException _ -> "i/o timeout";
+            case IOException _ when failure.getClass() == IOException.class -> message;
             default -> failure.toString();
         };
     }

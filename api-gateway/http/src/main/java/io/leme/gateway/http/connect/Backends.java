@@ -2,6 +2,7 @@ package io.leme.gateway.http.connect;
 
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.http.wire.BackendConnection;
+import io.leme.gateway.outbound.EgressProxy;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -19,7 +20,12 @@ import javax.net.ssl.SSLContext;
 /// Opens connections to kubelets, and to the targets of proxies.
 ///
 /// @param proxyable whether a proxy may connect to an address
-public record Backends(KubeletSettings settings, Tls tls, Predicate<InetAddress> proxyable) {
+/// @param egress carries all these connections
+public record Backends(
+        KubeletSettings settings,
+        Tls tls,
+        Predicate<InetAddress> proxyable,
+        Optional<EgressProxy> egress) {
     private static final Duration PROXY_CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
     /// The TLS contexts of the connections.
@@ -37,21 +43,29 @@ public record Backends(KubeletSettings settings, Tls tls, Predicate<InetAddress>
     /// Proxies refuse loopback, link-local and multicast addresses, as in kube-apiserver.
     ///
     /// @param bind gives a user the role for the API of kubelets
-    public static Backends of(KubeletSettings settings, Consumer<String> bind) {
+    public static Backends of(
+            KubeletSettings settings, Consumer<String> bind, Optional<EgressProxy> egress) {
         var tls = new KubeletTls(settings, bind);
-        return new Backends(settings, tls, address -> new IpAddress(address).isGlobalUnicast());
+        return new Backends(
+                settings, tls, address -> new IpAddress(address).isGlobalUnicast(), egress);
     }
 
     BackendConnection toKubelet(InetSocketAddress address, boolean verified) throws IOException {
         return BackendConnection.open(
-                address, Optional.of(tls.forKubelets(verified)), settings.timeout());
+                address,
+                address.getHostString(),
+                Optional.of(tls.forKubelets(verified)),
+                settings.timeout(),
+                egress);
     }
 
     BackendConnection toProxyTarget(InetSocketAddress address, boolean secure) throws IOException {
         return BackendConnection.open(
                 address,
+                address.getHostString(),
                 secure ? Optional.of(tls.forProxies()) : Optional.empty(),
-                PROXY_CONNECT_TIMEOUT);
+                PROXY_CONNECT_TIMEOUT,
+                egress);
     }
 
     /// Resolves a host once, so that the connection goes to an address that was checked.

@@ -185,7 +185,7 @@ record RealKubelet(String host, int port, boolean speaksWebSocket, Backends back
             throws IOException {
         List<HttpField> fields = new ArrayList<>(upgrade);
         fields.addFirst(new HttpField("Host", authority()));
-        return backends.toKubelet(new InetSocketAddress(host, port), verified)
+        return backends.toKubelet(InetSocketAddress.createUnresolved(host, port), verified)
                 .send(new BackendRequest(method, target, fields, new byte[0]), RESPONSE_TIMEOUT);
     }
 

@@ -109,7 +109,9 @@ record SimulatedKubelet(ContainerSimulation containers, StreamBudget budget) imp
     /// Copies bytes until the program has sent its last.
     private static void relay(DuplexStream client, InetSocketAddress address, int port)
             throws IOException {
-        try (var program = BackendConnection.open(address, Optional.empty(), Duration.ZERO);
+        try (var program =
+                        BackendConnection.open(
+                                address, "", Optional.empty(), Duration.ZERO, Optional.empty());
                 var _ =
                         BackgroundTask.start(() -> {
                             client.in().transferTo(program.out());

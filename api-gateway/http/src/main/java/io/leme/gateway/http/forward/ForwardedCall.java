@@ -13,8 +13,6 @@ import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.outbound.OutboundRequest;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,19 +92,21 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
                 response.errorText().getBytes(StandardCharsets.UTF_8));
     }
 
-    /// As in kube-apiserver, an upgrade has a connection of its own, and passes no proxy.
+    /// As in kube-apiserver, an upgrade has a connection of its own, and ignores `HTTPS_PROXY`.
     private BackendResponse requestUpgrade(String target, List<HttpField> fields)
             throws IOException {
         OutboundRequest server = connections.request(target);
         DialOptions options = server.options();
-        byte[] ip = options.address().orElseThrow().getAddress().getAddress();
-        var named =
-                new InetSocketAddress(
-                        InetAddress.getByAddress(options.serverName(), ip), server.url().port());
+
         List<HttpField> all = new ArrayList<>(fields);
         all.addFirst(new HttpField("host", server.url().authority()));
         // Armeria takes all that follows the header of a WebSocket handshake for a body.
-        return BackendConnection.open(named, Optional.of(options.tls()), CONNECT_LIMIT)
+        return BackendConnection.open(
+                        options.address().orElseThrow(),
+                        options.serverName(),
+                        Optional.of(options.tls()),
+                        CONNECT_LIMIT,
+                        options.egress())
                 .send(
                         new BackendRequest(exchange.request().method(), target, all, new byte[0]),
                         RESPONSE_LIMIT);

@@ -1,6 +1,7 @@
 package io.leme.gateway.http.wire;
 
 import io.leme.gateway.http.DuplexStream;
+import io.leme.gateway.outbound.EgressProxy;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,32 +31,45 @@ public final class BackendConnection implements DuplexStream {
         this.out = top.getOutputStream();
     }
 
+    /// @param address if it is unresolved, the egress proxy looks it up, or else this machine
+    /// @param serverName that the server has to prove
     /// @param tls empty for plain HTTP
     /// @param timeout for the connection, and for each step of the TLS handshake; zero for none
     public static BackendConnection open(
-            InetSocketAddress address, Optional<SSLContext> tls, Duration timeout)
+            InetSocketAddress address,
+            String serverName,
+            Optional<SSLContext> tls,
+            Duration timeout,
+            Optional<EgressProxy> egress)
             throws IOException {
+        if (egress.isPresent()) {
+            Socket tunnel = egress.get().socket(address, serverName, tls, timeout);
+            return new BackendConnection(tunnel, tunnel);
+        }
         var socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
             socket.setKeepAlive(true);
             socket.setSoTimeout(millis(timeout));
-            socket.connect(address, millis(timeout));
+            socket.connect(
+                    address.isUnresolved()
+                            ? new InetSocketAddress(address.getHostString(), address.getPort())
+                            : address,
+                    millis(timeout));
             return new BackendConnection(
-                    socket, tls.isPresent() ? secure(socket, address, tls.get()) : socket);
+                    socket, tls.isPresent() ? secure(socket, serverName, tls.get()) : socket);
         } catch (IOException | RuntimeException e) {
             socket.close();
             throw e;
         }
     }
 
-    private static Socket secure(Socket socket, InetSocketAddress address, SSLContext tls)
+    private static Socket secure(Socket socket, String serverName, SSLContext tls)
             throws IOException {
         var secure =
                 (SSLSocket)
                         tls.getSocketFactory()
-                                .createSocket(
-                                        socket, address.getHostString(), address.getPort(), true);
+                                .createSocket(socket, serverName, socket.getPort(), true);
         SSLParameters parameters = secure.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         secure.setSSLParameters(parameters);
@@ -94,7 +108,7 @@ public final class BackendConnection implements DuplexStream {
         return out;
     }
 
-    /// Tells the peer of a connection without TLS that nothing more is sent.
+    /// Tells the peer of a direct connection without TLS that nothing more is sent.
     public void endOutput() throws IOException {
         socket.shutdownOutput();
     }

@@ -69,7 +69,8 @@ class StreamBudgetTest {
                                     Duration.ofSeconds(1),
                                     Optional.empty()),
                             new FailingTls(),
-                            _ -> false),
+                            _ -> false,
+                            Optional.empty()),
                     Optional.of(new IdleContainers()),
                     memory,
                     _ -> NotFoundPage.reply());
