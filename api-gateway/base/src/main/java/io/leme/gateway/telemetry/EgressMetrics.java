@@ -1,7 +1,6 @@
 package io.leme.gateway.telemetry;
 
 import io.leme.gateway.outbound.DialObserver;
-import io.leme.simulation.node.pod.Stage;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
@@ -45,11 +44,11 @@ public final class EgressMetrics implements DialObserver {
     }
 
     @Override
-    public Consumer<Stage> started(String protocol, String transport) {
+    public Consumer<DialObserver.Stage> started(String protocol, String transport) {
         long start = nanoTime.getAsLong();
         starts.labelValues(protocol, transport).inc();
         return stage -> {
-            if (stage == Stage.DONE) {
+            if (stage == DialObserver.Stage.DONE) {
                 durations
                         .labelValues(protocol, transport)
                         .observe(MetricFamilies.seconds(nanoTime.getAsLong() - start));

@@ -85,7 +85,12 @@ public final class ConfiguredWebhook {
             known = ClientTls.bundle(Base64.getMimeDecoder().decode(caBundle));
             authorities = known;
         }
-        return client(url, Optional.of(known), found, _ -> true);
+        // The gateway reaches itself directly, and a pod behind its proxy subresource could
+        // redirect such a call around the tunnel.
+        boolean follows =
+                !service.equals(Optional.of(ServiceReference.GATEWAY))
+                        || connections.services().egress().cluster().isEmpty();
+        return client(url, Optional.of(known), found, _ -> follows);
     }
 
     /// A program on this machine can't have the key that a chart has made for its pods. It may

@@ -4,7 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.webhook.ServiceReference;
+import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.gateway.webhook.WebhookCalls;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.PemFiles;
@@ -18,10 +23,12 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +56,7 @@ class OutboundClientTest {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
     private static SSLContext tls;
+    private static String caBundle;
     private static DialOptions options;
 
     private final Closer closer = new Closer();
@@ -59,7 +67,11 @@ class OutboundClientTest {
     @BeforeAll
     static void issue(@TempDir Path folder) throws Exception {
         var keys = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
-        var profile = CertificateProfile.server("s", List.of("127.0.0.1", NAME));
+        caBundle =
+                Base64.getEncoder().encodeToString(Files.readAllBytes(keys.authorityCertificate()));
+        var profile =
+                CertificateProfile.server(
+                        "s", List.of("127.0.0.1", NAME, "kubernetes.default.svc"));
         tls = ClientTls.trustingAll(Optional.of(keys.identity("s", profile).read()));
         options = DialOptions.trusting(PemFiles.certificates(keys.authorityCertificate()));
     }
@@ -73,6 +85,37 @@ class OutboundClientTest {
     @AfterEach
     void stop() {
         closer.close();
+    }
+
+    @Test
+    void theGatewayIsCalledWithoutATunnelAndMayNotRedirectAroundIt() throws Exception {
+        var proxy =
+                new EgressProxy(
+                        new EgressProxy.Tcp(HttpUrl.parse("http://" + host), Optional.empty()),
+                        DialObserver.NONE);
+        var services =
+                new ServiceResolver() {
+                    @Override
+                    public InetSocketAddress resolve(ServiceReference service) {
+                        return (InetSocketAddress) port.getLocalSocketAddress();
+                    }
+
+                    @Override
+                    public EgressSelector egress() {
+                        return new EgressSelector(Map.of("cluster", Optional.of(proxy)));
+                    }
+                };
+        ObjectNode config = JsonNodeFactory.instance.objectNode().put("caBundle", caBundle);
+        config.putObject("service").put("namespace", "default").put("name", "kubernetes");
+        var call = new FutureTask<>(() -> WebhookCalls.post(services, config, "", PATIENT));
+        Thread.ofVirtual().start(call);
+        ScriptedPeer server = accept().secured(tls, "http/1.1");
+        server.readUntil("{}");
+
+        server.write(
+                "HTTP/1.1 307 x\r\nLocation: http://" + host + "\r\nContent-Length: 0\r\n\r\n");
+
+        assertThatThrownBy(call::get).hasMessageEndingWith("status 307");
     }
 
     @ParameterizedTest

@@ -25,7 +25,6 @@ import java.util.random.RandomGenerator;
 ///
 /// Threads: any.
 public final class ClusterServices implements ServiceResolver {
-
     private final ServiceEndpoints endpoints;
     private final SimulatedServices simulation;
     private final Routing routing;
