@@ -41,7 +41,7 @@ prepare() {
     bench:*:compare | bench:*:cost | bench:*:archive | bench:*:follow) train raft-store ;;
     bench:*:gateway | bench:*:cluster | bench:*:overload | bench:*:soak | bench:*:history | bench:*:verify)
       train raft-store && train api-gateway ;;
-    bench:*:workloads) train api-gateway -nodes ;;
+    bench:*:workloads | bench:*:rig | bench:*:control-plane) train api-gateway -nodes ;;
     *:up:* | *:store:* | *:gateway:*) [[ "${typed[*]} " =~ -(version|h|help|help-all)\  ]] || has_cache "$1" \
       || say "starting without an AOT cache; '$0 build' trains one, for faster starts and first requests" ;;
   esac

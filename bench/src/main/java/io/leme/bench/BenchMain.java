@@ -51,6 +51,8 @@ public final class BenchMain {
             case "bench soak" -> new UpBenchmarks(line).soak();
             case "bench workloads" -> new UpBenchmarks(line).workloads();
             case "bench history" -> new UpBenchmarks(line).history();
+            case "bench rig" -> new RigCommands(line).rig();
+            case "bench control-plane" -> new RigCommands(line).controlPlanes();
             case "bench verify" -> new VerifyCommands(line).store();
             case "bench verify gateway" -> new VerifyCommands(line).gateway();
 

@@ -85,9 +85,8 @@ public final class LocalApiServer implements ApiServer {
     }
 
     private static List<String> upCommand(List<String> javaOptions, String... flags) {
-        var command =
-                ServerProgram.lemeCommand(List.of(), "io.leme.launcher.LemeMain", javaOptions);
-        command.addAll(List.of("up", "--secure-port=0", "--client-port=0", "--peer-port=0"));
+        var command = ServerProgram.lemeUpCommand(javaOptions);
+        command.addAll(List.of("--secure-port=0", "--client-port=0", "--peer-port=0"));
         command.add("--exit-on-stdin-close");
         command.addAll(List.of(flags));
         return command;

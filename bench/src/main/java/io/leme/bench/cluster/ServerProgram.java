@@ -62,6 +62,13 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
         return lemeCommand(List.of("snapshot"), "io.leme.store.SnapshotMain", javaOptions);
     }
 
+    /// The command `leme up`, to which the caller may add.
+    public static List<String> lemeUpCommand(List<String> javaOptions) {
+        List<String> command = lemeCommand(List.of(), "io.leme.launcher.LemeMain", javaOptions);
+        command.add("up");
+        return command;
+    }
+
     /// The command `leme promote`.
     public static List<String> lemePromoteCommand(List<String> javaOptions) {
         return lemeCommand(List.of("promote"), "io.leme.store.PromoteMain", javaOptions);

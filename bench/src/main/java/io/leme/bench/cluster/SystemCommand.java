@@ -28,7 +28,7 @@ public final class SystemCommand {
     }
 
     /// The output of a command, which is killed after 30 s; empty if it cannot be started.
-    static String output(String... command) {
+    public static String output(String... command) {
         try {
             Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
             process.getOutputStream().close();

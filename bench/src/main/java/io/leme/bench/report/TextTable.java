@@ -80,7 +80,7 @@ public final class TextTable {
         return cells;
     }
 
-    private static String cell(Spread spread) {
+    public static String cell(Spread spread) {
         return "%s [%s-%s]"
                 .formatted(
                         Spread.format(spread.median()),

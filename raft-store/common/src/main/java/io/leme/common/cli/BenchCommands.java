@@ -237,6 +237,31 @@ public final class BenchCommands {
             --keep DIR  Keep the data in DIR, and reuse a history that is already there.
             """;
 
+    private static final String RIG =
+            """
+            Starts a control plane and two workers with containerd, kubelet and kube-proxy, in
+            namespaces that have no link to the host's network. Needs Linux and root. Runs
+            until Ctrl-C, or runs the command after `--` on the control plane's machine.
+            $ leme bench rig
+            $ leme bench rig --control-plane kubernetes -- kubectl get nodes
+            --control-plane leme|mixed|kubernetes = leme  mixed is Leme with the controllers
+                and the scheduler of Kubernetes; kubernetes also has etcd and kube-apiserver.
+            --network FILE  Manifest of a pod network (default: bridges and static routes).
+            --image FILE  Image archive for the workers, as from `docker save`; repeatable.
+            """;
+
+    private static final String CONTROL_PLANE =
+            """
+            Measures processor time and memory on the cluster of `leme bench rig`, idle and
+            until the pods of a Deployment are ready, and the time until all have nodes.
+            $ leme bench control-plane --rounds 1
+            --contenders LIST = leme,kubernetes  Any of leme, mixed, kubernetes.
+            --pods N = 100  Replicas of the Deployment.
+            --rounds N = 3  New clusters of each contender.
+            --warm-up DURATION = 60s  Wait after the cluster is ready.
+            --duration DURATION = 30s  Length of the idle measurement.
+            """;
+
     private static final String VERIFY_STORE =
             """
             Runs random clients on local clusters under random, overlapping faults. Checks
@@ -336,6 +361,14 @@ public final class BenchCommands {
                     new CommandSpec(
                             "bench workloads", "Measure rollout times", WORKLOADS + SERVERS),
                     new CommandSpec("bench history", "Measure history queries", HISTORY + SERVERS),
+                    new CommandSpec(
+                            "bench rig [COMMAND...]",
+                            "Run a cluster with real workers",
+                            RIG + SERVERS),
+                    new CommandSpec(
+                            "bench control-plane",
+                            "Compare control planes on that cluster",
+                            CONTROL_PLANE + SERVERS),
                     new CommandSpec(
                             "bench verify",
                             "Test the store's consistency under faults",

@@ -1,0 +1,178 @@
+package io.leme.bench.rig;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.leme.bench.cluster.ProcessGroup;
+import io.leme.bench.cluster.ServerProcess;
+import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.load.Polling;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The servers of a rig's control plane. They run as processes on a machine that is no node.
+public final class RigControlPlane implements ProcessGroup {
+    private static final String POD_NETWORK = "10.244.0.0/16";
+    private static final Pattern JOIN = Pattern.compile("(kubeadm join \\S+ --token .*)\n");
+
+    private final Machine machine;
+    private final RigSettings settings;
+    private final Map<String, ServerProcess> servers = new LinkedHashMap<>();
+
+    /// Who serves the API, and who runs the controllers and the scheduler.
+    public enum Kind {
+        LEME,
+        /// Leme, with the controllers and the scheduler of Kubernetes.
+        MIXED,
+        KUBERNETES;
+
+        /// The programs besides Leme, in the order of their start.
+        List<String> programs() {
+            return switch (this) {
+                case LEME -> List.of();
+                case MIXED -> List.of("kube-controller-manager", "kube-scheduler");
+                case KUBERNETES ->
+                        List.of(
+                                "etcd",
+                                "kube-apiserver",
+                                "kube-controller-manager",
+                                "kube-scheduler");
+            };
+        }
+    }
+
+    RigControlPlane(Machine machine, RigSettings settings) {
+        this.machine = machine;
+        this.settings = settings;
+    }
+
+    /// @return the command with which workers join
+    String start() throws IOException, InterruptedException {
+        return switch (settings.controlPlane()) {
+            case LEME -> startLeme();
+            case MIXED -> {
+                String join = startLeme();
+                startControllers();
+                yield join;
+            }
+            case KUBERNETES -> startKubernetes();
+        };
+    }
+
+    private String startLeme() throws IOException, InterruptedException {
+        List<String> command = ServerProgram.lemeUpCommand(settings.javaOptions());
+        command.addAll(
+                Machine.words(
+                        "--workers --data-dir /rig/leme --advertise-address",
+                        machine.address(),
+                        "--cluster-cidr",
+                        POD_NETWORK));
+        ServerProcess leme = launch("leme", command);
+        Matcher join = JOIN.matcher("");
+        leme.awaitReady(
+                "leme", Polling.NORMAL, () -> join.reset(Files.readString(leme.log())).find());
+        machine.run("cp /rig/leme/kubeconfig /rig/kubeconfig");
+        return join.group(1);
+    }
+
+    /// Returns when the built-in ones stand by.
+    private void startControllers() throws IOException, InterruptedException {
+        launch(
+                "kube-scheduler",
+                Machine.words("kube-scheduler --kubeconfig /rig/kubeconfig --secure-port 0"));
+        launch(
+                "kube-controller-manager",
+                Machine.words(
+                        """
+                        kube-controller-manager --kubeconfig /rig/kubeconfig --secure-port 0
+                        """));
+        for (String name : Kind.MIXED.programs()) {
+            server(name)
+                    .awaitReady(
+                            name,
+                            Polling.NORMAL,
+                            () ->
+                                    Files.readString(server("leme").log())
+                                            .contains(name + " stands by"));
+        }
+    }
+
+    /// Runs the commands of kubeadm's static pods.
+    private String startKubernetes() throws IOException, InterruptedException {
+        machine.write(
+                "/rig/kubeadm.yaml",
+                RigDirectory.resource("kubeadm.yaml")
+                        .formatted(
+                                machine.address(),
+                                machine.run("kubeadm version -o short"),
+                                POD_NETWORK));
+        // kubeadm looks for one even if it is given the address.
+        machine.run("ip route add default dev eth0");
+        runPhases("certs all", "kubeconfig all", "etcd local", "control-plane all");
+        machine.run("cp /etc/kubernetes/super-admin.conf /rig/kubeconfig");
+        for (String name : Kind.KUBERNETES.programs()) {
+            JsonNode pod =
+                    new YAMLMapper()
+                            .readTree(
+                                    machine.run("cat /etc/kubernetes/manifests/" + name + ".yaml"));
+            JsonNode container = pod.at("/spec/containers/0");
+            ServerProcess server =
+                    launch(
+                            name,
+                            container.path("command").valueStream().map(JsonNode::asText).toList());
+            String probe =
+                    "curl -ks -o /dev/null -w '%%{http_code}' %s://%s:%s%s || true"
+                            .formatted(
+                                    container.at("/startupProbe/httpGet/scheme").asText(),
+                                    container.at("/startupProbe/httpGet/host").asText(),
+                                    container.at("/ports/0/containerPort"),
+                                    container.at("/startupProbe/httpGet/path").asText());
+            server.awaitReady(
+                    name, Duration.ofMillis(500), () -> machine.run("sh -c", probe).equals("200"));
+        }
+        runPhases("upload-config all", "bootstrap-token", "addon all");
+        // The packaged CoreDNS is older than this option of its cache.
+        machine.run(
+                "sh -c",
+                "kubectl -n kube-system get configmap coredns -o yaml"
+                        + " | sed '/^ *disable /d' | kubectl replace -f -");
+        return machine.run("kubeadm token create --print-join-command");
+    }
+
+    private void runPhases(String... phases) throws IOException, InterruptedException {
+        for (String phase : phases) {
+            machine.run("kubeadm init phase " + phase + " --config /rig/kubeadm.yaml");
+        }
+    }
+
+    private ServerProcess launch(String name, List<String> command) throws IOException {
+        servers.put(name, machine.start(name, command));
+        return server(name);
+    }
+
+    ServerProcess server(String name) {
+        return Objects.requireNonNull(servers.get(name), name);
+    }
+
+    /// Sends SIGKILL to all servers, which [#start] can start again if they include Leme.
+    void kill() {
+        for (ServerProcess server : servers.values()) {
+            server.process().children().forEach(ProcessHandle::destroyForcibly);
+            server.process().onExit().join();
+        }
+    }
+
+    @Override
+    public List<Long> processIds() {
+        return servers.values().stream()
+                .flatMap(server -> server.process().children())
+                .map(ProcessHandle::pid)
+                .toList();
+    }
+}
