@@ -86,6 +86,11 @@ final class UpOptions {
                     "--nodes: "
                             + data.root()
                             + " has run with --workers, and simulated nodes would take its pods");
+        } else if (!line.isOn("--workers") && data.hasWorkers()) {
+            line.warn(
+                    data.root()
+                            + " has run with --workers; without that flag, no pod is scheduled or"
+                            + " replaced");
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.codec.syntax.YamlDocument;
 import io.leme.machinery.pki.PemFiles;
@@ -213,6 +214,13 @@ final class UpWorkersTest {
             throws Exception {
         new InProcessCluster(data, "--nodes=1").close();
         assertThatThrownBy(() -> start(data)).hasMessageContaining("has simulated nodes");
+        try (var plain = new InProcessCluster(data)) {
+            assertThat(
+                            new Requester(plain.client())
+                                    .send("GET", NODES + "/node-1/proxy/healthz", "")
+                                    .body())
+                    .contains("runs without --nodes");
+        }
         new InProcessCluster(data, "--nodes=0").close();
 
         try (var converted = start(data)) {
@@ -224,6 +232,8 @@ final class UpWorkersTest {
         }
         assertThatThrownBy(() -> new InProcessCluster(data, "--nodes=1"))
                 .hasMessageContaining("has run with --workers");
+        assertThat(UpSettings.of(UpSettings.commandLine(List.of("--data-dir=" + data))).notices())
+                .anyMatch(notice -> notice.contains("no pod is scheduled"));
     }
 
     @Test

@@ -13,6 +13,9 @@ public final class SimulationKeys {
     /// The value of [#NODE_STATE] with which a node writes nothing.
     public static final String SILENT = "silent";
 
+    /// The `containerRuntimeVersion` of a simulated node, unless someone has set another.
+    public static final String RUNTIME = "leme://simulated";
+
     /// The CSI driver of simulated volumes.
     public static final String VOLUME_DRIVER = "volumes.simulation.leme.io";
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
+import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.placement.ResourceVector;
 import io.leme.machinery.view.Condition;
 import java.time.Instant;
@@ -21,7 +22,7 @@ final class NodeStatuses {
     private static final Map<String, String> SYSTEM =
             Map.of(
                     "kubeletVersion", "v1.37.0+leme",
-                    "containerRuntimeVersion", "leme://simulated",
+                    "containerRuntimeVersion", SimulationKeys.RUNTIME,
                     "osImage", "Simulated node",
                     "kernelVersion", "6.12.0",
                     "operatingSystem", "linux",

@@ -4,7 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.SimulationKeys;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.NodeView;
 import io.leme.machinery.view.PodView;
@@ -53,8 +57,17 @@ record ObjectTargets(
         return find("nodes", new NamespacedName("", nodeName)).flatMap(this::simulated);
     }
 
-    /// Without a simulation the label means nothing, because a real kubelet can set it.
+    /// Without a simulation the label means nothing, because a real kubelet can set it. A node that
+    /// a simulation has left is still not dialled, because its address is made up.
     private Optional<SimulatedKubelet> simulated(ObjectNode node) {
+        if (simulation.isEmpty()
+                && node.at("/status/nodeInfo/containerRuntimeVersion")
+                        .asText()
+                        .equals(SimulationKeys.RUNTIME)) {
+            throw ApiErrors.serviceUnavailable(
+                    "node %s is simulated, and this gateway runs without --nodes"
+                            .formatted(GoText.quoted(ObjectMeta.of(node).name())));
+        }
         return simulation.filter(_ -> new NodeView(node).isSimulated());
     }
 }
