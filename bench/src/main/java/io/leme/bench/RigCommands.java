@@ -33,7 +33,7 @@ record RigCommands(CommandLine line) implements BenchCommand {
                         line.all("--image").stream().map(Path::of).toList(),
                         javaOptions(),
                         tempDirectory());
-        try (Rig rig = Rig.start(settings, System.err::println)) {
+        try (Rig rig = start(settings)) {
             if (!line.operands().isEmpty()) {
                 return rig.run(line.operands());
             }
@@ -70,8 +70,8 @@ record RigCommands(CommandLine line) implements BenchCommand {
         for (int round = 1; round <= rounds; round++) {
             for (var each : costs.entrySet()) {
                 System.err.printf("round %d of %d: %s%n", round, rounds, name(each.getKey()));
-                try (Rig rig = Rig.start(each.getKey(), step -> System.err.println("  " + step))) {
-                    System.err.println("  measuring");
+                try (Rig rig = start(each.getKey())) {
+                    System.err.println("measuring");
                     each.getValue().add(ControlPlaneCost.measure(rig, idle, pods));
                 }
             }
@@ -89,6 +89,10 @@ record RigCommands(CommandLine line) implements BenchCommand {
                                 cell(all, cost -> cost.loadedBytes() / MEBIBYTE))));
         System.out.printf("%s; %d pods%n%s", machine(), pods, TextTable.layOut(rows));
         return 0;
+    }
+
+    private static Rig start(RigSettings settings) throws IOException, InterruptedException {
+        return Rig.start(settings, System.err::println);
     }
 
     private static String name(RigSettings settings) {

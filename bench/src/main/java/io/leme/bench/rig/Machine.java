@@ -58,17 +58,17 @@ record Machine(String name, String address, Path rig, ServerProcess init) implem
     }
 
     void connectTo(Machine bridge) throws IOException, InterruptedException {
-        String link =
-                "nsenter --target %s --net ip link add %s up master eth0 type veth peer name eth0"
-                        + " netns %s";
+        // Only the network is entered, because the other machine is known by its id on the host.
         SystemCommand.run(
-                words(
-                                "env",
-                                "PATH=" + RigHost.PATH,
-                                "sh",
-                                "-c",
-                                link.formatted(bridge.pid(), name, pid()))
-                        .toArray(String[]::new));
+                "nsenter",
+                "--target=" + bridge.pid(),
+                "--net",
+                "sh",
+                "-c",
+                "\"$0\" link add $1 up master eth0 type veth peer name eth0 netns $2",
+                RigHost.program("ip").toString(),
+                name,
+                pid());
         configure(bridge);
         // It leads nowhere, but a packet to a cluster IP needs a route before it is translated.
         run("ip route add default via " + bridge.address);

@@ -77,23 +77,17 @@ public final class RigControlPlane implements ProcessGroup {
         Matcher join = JOIN.matcher("");
         leme.awaitReady(
                 "leme", Polling.NORMAL, () -> join.reset(Files.readString(leme.log())).find());
-        machine.run("cp /rig/leme/kubeconfig /rig/kubeconfig");
+        String kubeconfig = Files.readString(machine.rig().resolve("leme", "kubeconfig"));
+        Files.writeString(
+                machine.rig().resolve("kubeconfig"),
+                kubeconfig.replace("//localhost:", "//" + machine.address() + ":"));
         return join.group(1);
     }
 
     /// Returns when the built-in ones stand by.
     private void startControllers() throws IOException, InterruptedException {
-        launch(
-                "kube-scheduler",
-                Machine.words("kube-scheduler --kubeconfig /rig/kubeconfig --secure-port 0"));
-        launch(
-                "kube-controller-manager",
-                Machine.words(
-                        """
-                        kube-controller-manager --kubeconfig /rig/kubeconfig --secure-port 0
-                        """));
         for (String name : Kind.MIXED.programs()) {
-            server(name)
+            launch(name, Machine.words(name + " --kubeconfig /rig/kubeconfig --secure-port 0"))
                     .awaitReady(
                             name,
                             Polling.NORMAL,
@@ -156,7 +150,7 @@ public final class RigControlPlane implements ProcessGroup {
         return server(name);
     }
 
-    ServerProcess server(String name) {
+    private ServerProcess server(String name) {
         return Objects.requireNonNull(servers.get(name), name);
     }
 

@@ -43,7 +43,7 @@ final class RigHost {
         missing.addAll(further);
         missing.removeIf(name -> find(PATH, name).isPresent());
         if (plugins().isEmpty()) {
-            missing.add("the CNI plugins");
+            missing.add("host-local (a CNI plugin)");
         }
         return missing;
     }
