@@ -258,7 +258,7 @@ public final class BenchCommands {
             --contenders LIST = leme,kubernetes  Any of leme, mixed, kubernetes.
             --pods N = 100  Replicas of the Deployment.
             --rounds N = 3  New clusters of each contender.
-            --warm-up DURATION = 60s  Wait after the cluster is ready.
+            --warm-up DURATION = 150s  Wait after the start, in which Leme warms itself up.
             --duration DURATION = 30s  Length of the idle measurement.
             """;
 
