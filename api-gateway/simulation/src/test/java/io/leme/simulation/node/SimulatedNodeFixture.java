@@ -79,7 +79,7 @@ abstract class SimulatedNodeFixture extends ClusterFixture {
                         pod.status().path("phase").asText("")
                                 + (pod.asPod().isReady() ? " Ready" : ""));
         for (String list : List.of("initContainer", "container", "ephemeralContainer")) {
-            for (JsonNode each : pod.status().path(list + "StatusEdits")) {
+            for (JsonNode each : pod.status().path(list + "Statuses")) {
                 JsonNode ended = each.at("/state/terminated");
                 line.append(" ").append(each.path("name").asText()).append("=");
                 line.append(
