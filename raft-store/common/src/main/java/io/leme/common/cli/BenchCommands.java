@@ -239,8 +239,8 @@ public final class BenchCommands {
 
     private static final String RIG =
             """
-            Starts a control plane and two workers with containerd, kubelet and kube-proxy, in
-            namespaces that have no link to the host's network. Needs Linux and root. Runs
+            Starts a control plane and two workers with containerd, kubelet and kube-proxy,
+            in namespaces without a link to the host's network. Needs Linux and root. Runs
             until Ctrl-C, or runs the command after `--` on the control plane's machine.
             $ leme bench rig
             $ leme bench rig --control-plane kubernetes -- kubectl get nodes
