@@ -114,7 +114,7 @@ public final class ClusterComponents implements AutoCloseable {
         nodes.start();
     }
 
-    /// What a simulation has left that rules out [#startForWorkers].
+    /// Lists the simulated state, such as nodes or volumes, that prevents [#startForWorkers].
     public List<String> simulatedState() {
         return WorkerInstaller.simulatedState(root);
     }

@@ -11,7 +11,7 @@ import java.nio.file.Files;
 ///
 /// @param idleCpuShare of one processor
 /// @param boundSeconds from the start of `kubectl create` until all pods have nodes
-/// @param cpuSeconds from then until all pods are ready
+/// @param cpuSeconds from the start of `kubectl create` until all pods are ready
 /// @param loadedBytes the resident memory at that moment
 public record ControlPlaneCost(
         double idleCpuShare,
@@ -23,7 +23,7 @@ public record ControlPlaneCost(
     public static ControlPlaneCost measure(Rig rig, Phases idle, int pods)
             throws IOException, InterruptedException {
         ProcessGroup servers = rig.controlPlane;
-        // It has long been watching when the pods are created.
+        // The watch starts first, so that its start is not measured.
         ServerProcess bound =
                 rig.control.start(
                         "bound",

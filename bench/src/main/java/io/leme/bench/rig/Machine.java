@@ -52,7 +52,7 @@ record Machine(String name, String address, Path rig, ServerProcess init) implem
 
     /// Creates the bridge to which the other machines are connected.
     void createNetwork() throws IOException, InterruptedException {
-        // A bridge without an address of its own changes it when a port goes.
+        // The MAC address is fixed, because it would otherwise change when a worker dies.
         run("ip link add eth0 address 02:00:00:00:00:01 type bridge");
         configure(this);
     }
@@ -141,7 +141,7 @@ record Machine(String name, String address, Path rig, ServerProcess init) implem
 
     @Override
     public void close() throws IOException {
-        // The host may give the id to another process.
+        // Deletes the PID file first, because the host may reuse the PID.
         Files.deleteIfExists(rig.resolve(name, "pid"));
         init.process().getOutputStream().close();
         init.process().onExit().join();

@@ -84,7 +84,7 @@ public final class RigControlPlane implements ProcessGroup {
         return join.group(1);
     }
 
-    /// Returns when the built-in ones stand by.
+    /// Returns when Leme's own controllers and scheduler stand by.
     private void startControllers() throws IOException, InterruptedException {
         for (String name : Kind.MIXED.programs()) {
             launch(name, Machine.words(name + " --kubeconfig /rig/kubeconfig --secure-port 0"))
@@ -106,7 +106,7 @@ public final class RigControlPlane implements ProcessGroup {
                                 machine.address(),
                                 machine.run("kubeadm version -o short"),
                                 POD_NETWORK));
-        // kubeadm looks for one even if it is given the address.
+        // kubeadm looks for a default route even if it is given the address.
         machine.run("ip route add default dev eth0");
         runPhases("certs all", "kubeconfig all", "etcd local", "control-plane all");
         machine.run("cp /etc/kubernetes/super-admin.conf /rig/kubeconfig");
@@ -154,7 +154,7 @@ public final class RigControlPlane implements ProcessGroup {
         return Objects.requireNonNull(servers.get(name), name);
     }
 
-    /// Sends SIGKILL to all servers, which [#start] can start again if they include Leme.
+    /// Sends SIGKILL to all servers. [#start] restarts them, except for [Kind#KUBERNETES].
     void kill() {
         for (ServerProcess server : servers.values()) {
             server.process().children().forEach(ProcessHandle::destroyForcibly);

@@ -1,14 +1,11 @@
 package io.leme.bench.rig;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Objects;
 
 /// The scripts, images, data and logs of a rig. A process in a session of its own removes them and
 /// the rig's cgroups, so that this also happens after a kill.
@@ -38,11 +35,8 @@ record RigDirectory(Path path, Process remover) implements AutoCloseable {
                         .start());
     }
 
-    static String resource(String name) throws IOException {
-        try (InputStream in =
-                Objects.requireNonNull(RigDirectory.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), UTF_8);
-        }
+    static String resource(String name) {
+        return BundledText.read(RigDirectory.class, name);
     }
 
     @Override

@@ -18,7 +18,7 @@ final class RigHost {
                                     + " busybox curl ip ldd tar unshare nsenter setsid pivot_root")
                             .split(" "));
 
-    /// Debian, Fedora and the plugins' own instructions.
+    /// Where Debian, Fedora and a manual installation put the CNI plugins.
     private static final String PLUGIN_PATH = "/usr/lib/cni:/usr/libexec/cni:/opt/cni/bin";
 
     private static final List<String> CONTROLLERS = List.of("cpu", "cpuset", "memory", "pids");
@@ -124,8 +124,9 @@ final class RigHost {
                 .toList();
     }
 
-    /// With cgroup v1 a rig stays below the cgroups of this process. Version 2 forbids that, so it
-    /// goes below the nearest ancestor that passes the controllers on.
+    /// Finds the parent of the rig's cgroup in each hierarchy. With v1 it is the cgroup of this
+    /// process. With v2 it is an ancestor, because a cgroup with processes can't delegate
+    /// controllers.
     static List<Hierarchy> hierarchies() {
         List<Hierarchy> found = new ArrayList<>();
         for (String line : ProcFiles.read("self/cgroup").lines().toList()) {

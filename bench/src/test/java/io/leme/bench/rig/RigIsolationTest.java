@@ -81,7 +81,8 @@ class RigIsolationTest {
         assertThat(directory).isEmptyDirectory();
     }
 
-    /// The directory and the cgroups. Without cgroups there are no processes, and so no namespaces.
+    /// Lists the rig's directory and cgroups that still exist. This covers processes too, because a
+    /// cgroup can be removed only when it is empty.
     static List<Path> leftovers(Path rig) {
         return Stream.concat(
                         Stream.of(rig),

@@ -199,7 +199,7 @@ public record GatewayRound(
             long from = System.nanoTime();
 
             for (FaultyGateway each : gateways) {
-                // One that has died since is a violation, which must not cost the round its checks.
+                // Skips a gateway that has been ready, because awaitReady throws if it has died.
                 if (!each.server().isReady()) {
                     each.server().awaitReady();
                 }

@@ -70,7 +70,7 @@ public final class MemberConnection implements AutoCloseable {
                                 .leaseTimeToLive(LeaseTimeToLiveRequest.getDefaultInstance()));
     }
 
-    /// Short only if there is another member to try.
+    /// Returns a short timeout if another member can be tried, and a long one otherwise.
     public static Duration probeTimeout(List<SnapshotDownload.Member> members) {
         return members.size() == 1 ? CALL_TIMEOUT : LOGIN_TIMEOUT;
     }
