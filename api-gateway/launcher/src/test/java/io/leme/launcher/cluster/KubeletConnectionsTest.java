@@ -133,6 +133,15 @@ class KubeletConnectionsTest extends StreamingFixture {
     }
 
     @Test
+    void theLinksOfAPageToItsOwnServerLeadThroughTheProxy() throws Exception {
+        gateway.proxiesToLoopback = true;
+        String proxy = PODS + "https:real:" + kubelet.port() + "/proxy";
+
+        assertThat(gateway.get(proxy + "/page"))
+                .isEqualTo("200 <a href=" + proxy + "/a><a href=b><a href=//other/c>");
+    }
+
+    @Test
     void aNodeProxyReachesTheKubeletAsTheGateway() throws Exception {
         gateway.proxiesToLoopback = true;
 

@@ -1,5 +1,6 @@
 package io.leme.launcher.cluster;
 
+import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.engine.ArmeriaServer;
@@ -45,6 +46,12 @@ final class KubeletMock implements AutoCloseable {
         return switch (request.path().split("/", -1)[1]) {
             case "exec" -> exec(request);
             case "portForward" -> portForward(request);
+            case "page" ->
+                    new Reply.Full(
+                            200,
+                            List.of(new HttpField("content-type", "text/html; charset=utf-8")),
+                            "<a href=/a><a href=b><a href=//other/c>"
+                                    .getBytes(StandardCharsets.UTF_8));
             case "moved" -> Reply.text(302, "").with("location", "/new");
             default ->
                     Reply.text(

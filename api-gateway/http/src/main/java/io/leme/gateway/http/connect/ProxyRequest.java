@@ -15,6 +15,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -142,7 +143,19 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
             response.connection().close();
             return new Reply.Full(response.code(), fields, new byte[0]);
         }
-        return new Reply.Stream(response.code(), fields, new ForwardedBody(response.body()));
+        InputStream body = response.body();
+        String encoding = response.field("content-encoding");
+        if (isWholePage(response) && (encoding.isEmpty() || encoding.equals("gzip"))) {
+            fields.removeIf(field -> field.name().equals("content-encoding"));
+            body = HtmlLinks.rewritten(body, !encoding.isEmpty(), link -> proxied(link, authority));
+        }
+        return new Reply.Stream(response.code(), fields, new ForwardedBody(body));
+    }
+
+    private static boolean isWholePage(BackendResponse response) {
+        return response.field("content-type").matches("text/html *(;.*)?")
+                && response.field("location").isEmpty()
+                && response.field("content-range").isEmpty();
     }
 
     /// The header fields of a target's response as the caller gets them. Redirects to the target
@@ -163,7 +176,7 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
     }
 
     private String proxied(String location, String authority) {
-        String local = location.replaceFirst("^https?://" + Pattern.quote(authority) + "/", "/");
+        String local = location.replaceFirst("^(https?:)?//" + Pattern.quote(authority) + "/", "/");
         boolean absolutePath = local.startsWith("/") && !local.startsWith("//");
         return absolutePath && !local.startsWith(prefix) ? encoded(prefix) + local : local;
     }

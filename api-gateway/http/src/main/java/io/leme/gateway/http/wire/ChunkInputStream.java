@@ -5,18 +5,18 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the chunks of a source as one stream.
-final class ChunkInputStream extends InputStream {
+public final class ChunkInputStream extends InputStream {
     private final Source source;
     private byte @Nullable [] chunk = {};
     private int position;
 
     /// Waits for the next chunk; null at the end.
     @FunctionalInterface
-    interface Source {
+    public interface Source {
         byte @Nullable [] next() throws IOException;
     }
 
-    ChunkInputStream(Source source) {
+    public ChunkInputStream(Source source) {
         this.source = source;
     }
 
