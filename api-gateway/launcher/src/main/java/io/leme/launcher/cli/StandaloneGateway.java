@@ -44,7 +44,7 @@ public record StandaloneGateway(PrintStream out, PrintStream progressTo) {
                                     "  export KUBECONFIG=" + EnvCommand.quoted(file.toString())));
             out.flush();
             systemd.ready("serving at " + address);
-            WarmUp.startIfEnabled(schemas.join(), closer);
+            WarmUp.startIfEnabled(schemas.join(), /* workers= */ false, closer);
         } catch (IOException | InterruptedException | RuntimeException e) {
             closer.close();
             throw e;

@@ -126,7 +126,7 @@ public final class UpCommand implements CommandRunner.Command {
             out.print(UpBanner.text(settings, endpoints, gateway, join, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());
-            WarmUp.startIfEnabled(schemas.join(), closer);
+            WarmUp.startIfEnabled(schemas.join(), join.isPresent(), closer);
         } catch (IOException | InterruptedException | RuntimeException e) {
             closer.close();
             throw e;
@@ -203,7 +203,7 @@ public final class UpCommand implements CommandRunner.Command {
         cluster.components().awaitIdle(NODES_WAIT);
     }
 
-    private static JoinCredentials serveWorkers(
+    static JoinCredentials serveWorkers(
             GatewayServer gateway, UpSettings settings, UpCertificates keys)
             throws IOException, InterruptedException {
         UpDataDirectory data = settings.data();

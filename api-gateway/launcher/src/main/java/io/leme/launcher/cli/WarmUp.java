@@ -5,11 +5,11 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.store.MemoryDirectory;
 import io.leme.store.StoreServer;
@@ -20,7 +20,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,20 +48,29 @@ final class WarmUp implements AutoCloseable {
         boolean await() throws InterruptedException;
     }
 
-    private WarmUp(KindSchemas schemas) {
-        thread = Thread.ofPlatform().daemon().name("warm-up").start(() -> attempt(schemas));
+    @FunctionalInterface
+    private interface Round {
+        void send(int pods) throws IOException, InterruptedException;
+    }
+
+    private WarmUp(KindSchemas schemas, boolean workers) {
+        thread =
+                Thread.ofPlatform().daemon().name("warm-up").start(() -> attempt(schemas, workers));
     }
 
     /// Called when the gateway is ready.
-    static void startIfEnabled(KindSchemas schemas, Closer closer) {
+    ///
+    /// @param workers whether to include the controllers, the scheduler and the requests of
+    ///   kubelets
+    static void startIfEnabled(KindSchemas schemas, boolean workers, Closer closer) {
         if (Boolean.getBoolean(ENABLED)) {
-            closer.add(new WarmUp(schemas));
+            closer.add(new WarmUp(schemas, workers));
         }
     }
 
-    private static void attempt(KindSchemas schemas) {
+    private static void attempt(KindSchemas schemas, boolean workers) {
         try {
-            int rounds = run(schemas, new IdleMachine(), PODS_IN_ROUND);
+            int rounds = run(schemas, workers, new IdleMachine(), PODS_IN_ROUND);
             LOG.debug("The warm-up has ended after {} of {} rounds", rounds, ROUNDS);
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
@@ -74,25 +82,25 @@ final class WarmUp implements AutoCloseable {
     }
 
     /// @return the number of rounds that were sent
-    static int run(KindSchemas schemas, Gate gate, int podsInRound)
+    static int run(KindSchemas schemas, boolean workers, Gate gate, int podsInRound)
             throws IOException, InterruptedException {
         if (!gate.await()) {
             return 0;
         }
         try (var _ = QuietThreads.fromHere();
                 var closer = new Closer()) {
-            WarmUpRequests requests = startServers(schemas, closer);
+            Round round = startServers(schemas, workers, closer);
             int rounds = 0;
             for (; rounds < ROUNDS && gate.await(); rounds++) {
-                requests.round(podsInRound);
+                round.send(podsInRound);
             }
             return rounds;
         }
     }
 
-    private static WarmUpRequests startServers(KindSchemas schemas, Closer closer)
+    private static Round startServers(KindSchemas schemas, boolean workers, Closer closer)
             throws IOException, InterruptedException {
-        UpSettings settings = settings(closer.add(MemoryDirectory.create()).data());
+        UpSettings settings = settings(closer.add(MemoryDirectory.create()).data(), workers);
         PkiDirectory folder =
                 PkiDirectory.open(settings.data().keys(), Clock.systemUTC(), new SecureRandom());
         UpCertificates keys = UpCertificates.prepare(folder, settings.host(), true);
@@ -102,25 +110,27 @@ final class WarmUp implements AutoCloseable {
                 closer.add(
                         GatewayServer.open(
                                 UpCommand.gateway(settings, folder, keys, proxy, store), schemas));
-        gateway.serve();
-        var admin =
-                new DialOptions(
-                        Optional.of(List.of(folder.authorityFiles().read().certificate())),
-                        Optional.of(keys.admin().read()),
-                        "",
-                        Optional.empty(),
-                        Optional.empty(),
-                        true);
-        return new WarmUpRequests(
-                "https://" + settings.host() + ":" + gateway.address().getPort(),
-                admin,
-                new ProtobufWriter(schemas.builtIn()));
+        if (workers) {
+            UpCommand.serveWorkers(gateway, settings, keys);
+        } else {
+            gateway.serve();
+        }
+        String server = "https://" + settings.host() + ":" + gateway.address().getPort();
+        var protobuf = new ProtobufWriter(schemas.builtIn());
+        var admin = new WarmUpClient(server, folder, keys.admin(), protobuf);
+        if (!workers) {
+            return new WarmUpPods(admin)::round;
+        }
+        IdentityFiles node = folder.identity("node", WarmUpRollouts.KUBELET);
+        return new WarmUpRollouts(admin, new WarmUpClient(server, folder, node, protobuf))::round;
     }
 
-    private static UpSettings settings(Path directory) {
+    private static UpSettings settings(Path directory, boolean workers) {
         List<String> flags =
                 List.of(
                         "--data-dir=" + directory,
+                        "--workers=" + workers,
+                        "--bind-address=127.0.0.1",
                         "--secure-port=0",
                         "--client-port=0",
                         "--peer-port=0",

@@ -12,16 +12,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("server")
 final class WarmUpTest {
-    @Test
-    void allRequestsSucceedUntilTheGateClosesAndNothingIsLeft() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void allRequestsSucceedUntilTheGateClosesAndNothingIsLeft(boolean workers) throws Exception {
         Set<Path> before = directories();
         var steps = new AtomicInteger();
 
-        int rounds = WarmUp.run(GatewayServer.schemas(), () -> steps.incrementAndGet() <= 3, 5);
+        int rounds =
+                WarmUp.run(
+                        GatewayServer.schemas(), workers, () -> steps.incrementAndGet() <= 3, 18);
 
         assertThat(rounds).isEqualTo(2);
         assertThat(directories()).isSubsetOf(before);
