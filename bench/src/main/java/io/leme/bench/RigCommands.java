@@ -8,6 +8,7 @@ import io.leme.bench.rig.Rig;
 import io.leme.bench.rig.RigControlPlane;
 import io.leme.bench.rig.RigSettings;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -61,6 +62,10 @@ record RigCommands(CommandLine line) implements BenchCommand {
         Phases idle = phases();
         Map<RigSettings, List<ControlPlaneCost>> costs = new LinkedHashMap<>();
         for (var kind : line.choices("--contenders", RigControlPlane.Kind.class)) {
+            if (kind == RigControlPlane.Kind.KUBEADM) {
+                throw new UsageException(
+                        "--contenders: the static pods of kubeadm are not measured");
+            }
             var settings =
                     new RigSettings(
                             kind, Optional.empty(), List.of(), javaOptions(), tempDirectory());

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -42,7 +43,14 @@ public final class SystemCommand {
 
     /// Whether a program is on the `PATH`.
     public static boolean exists(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+        return find(System.getenv().getOrDefault("PATH", ""), program).isPresent();
+    }
+
+    /// @param path directories with colons between them
+    public static Optional<Path> find(String path, String program) {
+        return Stream.of(path.split(":", -1))
+                .map(folder -> Path.of(folder, program).toAbsolutePath())
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 }

@@ -3,9 +3,7 @@ package io.leme.bench.rig;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.leme.bench.cluster.ServerProcess;
 import io.leme.bench.cluster.Startup;
-import io.leme.bench.load.Polling;
 import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +22,7 @@ public final class Rig implements AutoCloseable {
     static final String PAUSE_IMAGE = "rig.invalid/pause:1";
 
     private static final String SUBNET = "192.168.77.";
+    private static final String API_HOST = "api.rig.invalid";
     private static final int WORKERS = 2;
 
     final Machine control;
@@ -42,23 +41,23 @@ public final class Rig implements AutoCloseable {
             workers.add(closer.add(Machine.boot("worker-" + i, SUBNET + (10 + i), directory)));
             workers.getLast().connectTo(control);
         }
-        progress.accept("starting the control plane");
         controlPlane = new RigControlPlane(control, settings);
-        String join = controlPlane.start();
-        keepConntrackLimits();
-        progress.accept("assembling the images");
-        buildImages(settings.images());
-        for (Machine worker : workers) {
-            progress.accept("joining " + worker.name());
-            startRuntime(worker);
-            join(worker, join);
+        if (settings.controlPlane() == RigControlPlane.Kind.KUBEADM) {
+            startStaticPods(settings, progress);
+        } else {
+            progress.accept("starting the control plane");
+            String join = controlPlane.start();
+            progress.accept("assembling the images");
+            buildImages(imageOf("daemonset/kube-proxy"), imageOf("deployment/coredns"), settings);
+            joinWorkers(join, progress);
         }
         progress.accept("waiting for the pod network, kube-proxy and DNS");
         if (settings.network().isPresent()) {
             Files.copy(settings.network().get(), directory.resolve("network.yaml"));
             kubectl("apply -f /rig/network.yaml");
         } else {
-            routePods();
+            routePods(
+                    settings.controlPlane() == RigControlPlane.Kind.KUBEADM ? machines() : workers);
         }
         await("wait --for condition=Ready nodes --all");
         await("-n kube-system rollout status daemonset/kube-proxy");
@@ -70,6 +69,49 @@ public final class Rig implements AutoCloseable {
             throws IOException, InterruptedException {
         settings.check();
         return Startup.run(closer -> new Rig(settings, progress, closer));
+    }
+
+    private void startStaticPods(RigSettings settings, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        // In the place of a load balancer, clients try the addresses of this name in turn.
+        controlPlane.configureKubeadm("controlPlaneEndpoint: " + API_HOST);
+        for (Machine machine : machines()) {
+            for (Machine server : machines()) {
+                machine.run("sh -c", "echo $0 $1 >>/etc/hosts", server.address(), API_HOST);
+            }
+        }
+        progress.accept("assembling the images");
+        for (String name : settings.controlPlane().programs()) {
+            new ImageBuilder(images()).program(name).build(kubeadmImage(name));
+        }
+        buildImages(kubeadmImage("kube-proxy"), kubeadmImage("coredns"), settings);
+        progress.accept("running kubeadm init");
+        new RigNode(control).start("kubeadm init --config /rig/kubeadm.yaml --skip-phases addon");
+        control.run("cp /etc/kubernetes/admin.conf /rig/kubeconfig");
+        String upload =
+                control.run(
+                        "kubeadm init phase upload-certs --upload-certs",
+                        "--config=/rig/kubeadm.yaml");
+        joinWorkers(
+                controlPlane.finishKubeadm()
+                        + " --control-plane --certificate-key "
+                        + upload.lines().toList().getLast(),
+                progress);
+        kubectl("taint nodes --all node-role.kubernetes.io/control-plane-");
+    }
+
+    private String kubeadmImage(String name) throws IOException, InterruptedException {
+        return control.run(
+                "sh -c", "kubeadm config images list --config /rig/kubeadm.yaml | grep /$0:", name);
+    }
+
+    private void joinWorkers(String command, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        keepConntrackLimits();
+        for (Machine worker : workers) {
+            progress.accept("joining " + worker.name());
+            new RigNode(worker).start(command);
+        }
     }
 
     /// kube-proxy would raise limits that belong to the host.
@@ -86,8 +128,13 @@ public final class Rig implements AutoCloseable {
         kubectl("-n kube-system patch configmap kube-proxy -p", patch.toString());
     }
 
-    private void buildImages(List<Path> further) throws IOException, InterruptedException {
-        Path images = Files.createDirectory(directory().resolve("images"));
+    private Path images() throws IOException {
+        return Files.createDirectories(directory().resolve("images"));
+    }
+
+    private void buildImages(String proxy, String dns, RigSettings settings) throws IOException {
+        Path images = images();
+        List<Path> further = settings.images();
         new ImageBuilder(images).build(PAUSE_IMAGE, "sh", "-c", "trap exit TERM; sleep inf & wait");
         new ImageBuilder(images)
                 .program("curl")
@@ -97,11 +144,8 @@ public final class Rig implements AutoCloseable {
                         "-c",
                         "trap exit TERM; hostname >/tmp/index.html; httpd -fvv -p 8080 -h /tmp &"
                                 + " wait");
-        new ImageBuilder(images)
-                .program("kube-proxy")
-                .iptables()
-                .build(imageOf("daemonset/kube-proxy"));
-        new ImageBuilder(images).program("coredns").build(imageOf("deployment/coredns"), "coredns");
+        new ImageBuilder(images).program("kube-proxy").iptables().build(proxy);
+        new ImageBuilder(images).program("coredns").build(dns, "coredns");
         for (int i = 0; i < further.size(); i++) {
             // These come last, so that they can replace the others.
             Files.copy(further.get(i), images.resolve("more" + i + ".tar"));
@@ -113,55 +157,9 @@ public final class Rig implements AutoCloseable {
                 "-n kube-system get -o jsonpath={.spec.template.spec.containers[0].image}", addOn);
     }
 
-    private static void startRuntime(Machine worker) throws IOException, InterruptedException {
-        worker.run("busybox sysctl -w net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1");
-        worker.run(
-                "cp -as", RigHost.plugins().orElseThrow().toRealPath().toString(), "/opt/cni/bin");
-        worker.write("/etc/containerd/config.toml", RigDirectory.resource("containerd.toml"));
-        worker.start("containerd", List.of("containerd"))
-                .awaitReady(
-                        "containerd",
-                        Polling.NORMAL,
-                        () -> worker.has("/run/containerd/containerd.sock"));
-        worker.run(
-                "sh -ec",
-                "for each in /rig/images/*.tar; do ctr -n k8s.io images import $each; done");
-    }
-
-    /// Starts the kubelet when kubeadm has configured it, in the place of systemd.
-    private static void join(Machine worker, String command)
-            throws IOException, InterruptedException {
-        worker.write(
-                "/etc/kubernetes/kubelet.conf.d/rig.conf", RigDirectory.resource("kubelet.conf"));
-        worker.run("mkdir /etc/kubernetes/manifests");
-        ServerProcess kubeadm =
-                worker.start(
-                        "kubeadm",
-                        Machine.words(command, "--ignore-preflight-errors=SystemVerification"));
-        kubeadm.awaitReady(
-                "kubeadm",
-                Polling.NORMAL,
-                () -> Files.readString(kubeadm.log()).contains("Starting the kubelet"));
-        ServerProcess kubelet =
-                worker.start(
-                        "kubelet",
-                        Machine.words(
-                                """
-                                kubelet --config /var/lib/kubelet/config.yaml
-                                --config-dir /etc/kubernetes/kubelet.conf.d
-                                --bootstrap-kubeconfig /etc/kubernetes/bootstrap-kubelet.conf
-                                --kubeconfig /etc/kubernetes/kubelet.conf
-                                """));
-        kubelet.awaitReady("the kubelet", Polling.NORMAL, () -> !kubeadm.isAlive());
-        if (kubeadm.process().exitValue() != 0) {
-            throw new IOException(
-                    "kubeadm join failed:\n" + kubeadm.logTail() + "\n" + kubelet.logTail());
-        }
-    }
-
     /// The control plane gets routes too, for webhooks and aggregated API servers.
-    private void routePods() throws IOException, InterruptedException {
-        for (Machine worker : workers) {
+    private void routePods(List<Machine> nodes) throws IOException, InterruptedException {
+        for (Machine worker : nodes) {
             await("wait --for create node/" + worker.name());
             await("wait --for jsonpath={.spec.podCIDR} node/" + worker.name());
             String range = kubectl("get -o jsonpath={.spec.podCIDR} node", worker.name());
@@ -189,13 +187,12 @@ public final class Rig implements AutoCloseable {
         try {
             kubectl(command, "--timeout=5m");
         } catch (IOException failure) {
-            throw new IOException(
-                    String.join(
-                            "\n",
-                            failure.getMessage(),
-                            kubectl("get pods -A -o wide"),
-                            kubectl("events -A --types Warning")),
-                    failure);
+            String state =
+                    control.run(
+                            "sh -c",
+                            "exec 2>&1; kubectl get pods -A -o wide;"
+                                    + " kubectl events -A --types Warning; :");
+            throw new IOException(failure.getMessage() + "\n" + state, failure);
         }
     }
 

@@ -30,14 +30,16 @@ public final class RigControlPlane implements ProcessGroup {
         LEME,
         /// Leme, with the controllers and the scheduler of Kubernetes.
         MIXED,
-        KUBERNETES;
+        KUBERNETES,
+        /// Kubernetes and etcd as static pods on all machines, which are also the nodes.
+        KUBEADM;
 
         /// The programs besides Leme, in the order of their start.
         List<String> programs() {
             return switch (this) {
                 case LEME -> List.of();
                 case MIXED -> List.of("kube-controller-manager", "kube-scheduler");
-                case KUBERNETES ->
+                case KUBERNETES, KUBEADM ->
                         List.of(
                                 "etcd",
                                 "kube-apiserver",
@@ -62,6 +64,7 @@ public final class RigControlPlane implements ProcessGroup {
                 yield join;
             }
             case KUBERNETES -> startKubernetes();
+            case KUBEADM -> throw new IllegalStateException("kubelets start static pods");
         };
     }
 
@@ -99,15 +102,7 @@ public final class RigControlPlane implements ProcessGroup {
 
     /// Runs the commands of kubeadm's static pods.
     private String startKubernetes() throws IOException, InterruptedException {
-        machine.write(
-                "/rig/kubeadm.yaml",
-                RigDirectory.resource("kubeadm.yaml")
-                        .formatted(
-                                machine.address(),
-                                machine.run("kubeadm version -o short"),
-                                POD_NETWORK));
-        // kubeadm looks for a default route even if it is given the address.
-        machine.run("ip route add default dev eth0");
+        configureKubeadm("etcd: {local: {dataDir: /rig/etcd}}");
         runPhases("certs all", "kubeconfig all", "etcd local", "control-plane all");
         machine.run("cp /etc/kubernetes/super-admin.conf /rig/kubeconfig");
         for (String name : Kind.KUBERNETES.programs()) {
@@ -130,7 +125,29 @@ public final class RigControlPlane implements ProcessGroup {
             server.awaitReady(
                     name, Duration.ofMillis(500), () -> machine.run("sh -c", probe).equals("200"));
         }
-        runPhases("upload-config all", "bootstrap-token", "addon all");
+        runPhases("upload-config all", "bootstrap-token");
+        return finishKubeadm();
+    }
+
+    /// @param setting a further line of the ClusterConfiguration
+    void configureKubeadm(String setting) throws IOException, InterruptedException {
+        machine.write(
+                "/rig/kubeadm.yaml",
+                RigDirectory.resource("kubeadm.yaml")
+                                .formatted(
+                                        machine.address(),
+                                        machine.run("kubeadm version -o short"),
+                                        POD_NETWORK)
+                        + setting);
+        // kubeadm looks for a default route even if it is given the address.
+        machine.run("ip route add default dev eth0");
+    }
+
+    /// Installs the add-ons.
+    ///
+    /// @return the command with which workers join
+    String finishKubeadm() throws IOException, InterruptedException {
+        runPhases("addon all");
         // The packaged CoreDNS is older than this option of its cache.
         machine.run(
                 "sh -c",
@@ -154,7 +171,7 @@ public final class RigControlPlane implements ProcessGroup {
         return Objects.requireNonNull(servers.get(name), name);
     }
 
-    /// Sends SIGKILL to all servers. [#start] restarts them, except for [Kind#KUBERNETES].
+    /// Sends SIGKILL to all servers. [#start] restarts them if one is Leme.
     void kill() {
         for (ServerProcess server : servers.values()) {
             server.process().children().forEach(ProcessHandle::destroyForcibly);

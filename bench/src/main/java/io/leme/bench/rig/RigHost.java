@@ -1,6 +1,7 @@
 package io.leme.bench.rig;
 
 import io.leme.bench.cluster.ProcFiles;
+import io.leme.bench.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The programs, mounts and cgroups that the host offers to a rig.
 final class RigHost {
@@ -41,7 +41,7 @@ final class RigHost {
     static List<String> missingPrograms(List<String> further) {
         List<String> missing = new ArrayList<>(PROGRAMS);
         missing.addAll(further);
-        missing.removeIf(name -> find(PATH, name).isPresent());
+        missing.removeIf(name -> SystemCommand.find(PATH, name).isPresent());
         if (plugins().isEmpty()) {
             missing.add("host-local (a CNI plugin)");
         }
@@ -78,21 +78,14 @@ final class RigHost {
     }
 
     static Path program(String name) throws IOException {
-        return find(PATH, name)
+        return SystemCommand.find(PATH, name)
                 .orElseThrow(() -> new IOException(name + " is not on the path"))
                 .toRealPath();
     }
 
     /// The directory of the CNI plugins.
     static Optional<Path> plugins() {
-        return find(PLUGIN_PATH + ":" + PATH, "host-local").map(Path::getParent);
-    }
-
-    private static Optional<Path> find(String path, String name) {
-        return Stream.of(path.split(":"))
-                .map(folder -> Path.of(folder, name).toAbsolutePath())
-                .filter(Files::isExecutable)
-                .findFirst();
+        return SystemCommand.find(PLUGIN_PATH + ":" + PATH, "host-local").map(Path::getParent);
     }
 
     /// The mount points that the machines need for their programs, outer ones first.

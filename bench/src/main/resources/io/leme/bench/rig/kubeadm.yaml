@@ -6,6 +6,5 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: "%s"
 networking: {podSubnet: "%s"}
-etcd: {local: {dataDir: /rig/etcd}}
-# The control plane has no kube-proxy.
+# A control plane that is no node has no kube-proxy.
 apiServer: {extraArgs: [{name: enable-aggregator-routing, value: "true"}]}

@@ -1,9 +1,9 @@
 package io.leme.bench.rig;
 
+import static io.leme.bench.rig.StoryApplication.CURL;
+import static io.leme.bench.rig.StoryApplication.NODE_PORT;
 import static io.leme.fixtures.Eventually.assertEventually;
-import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,12 +12,10 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.cluster.ProcFiles;
 import io.leme.bench.cluster.ServerProcess;
 import io.leme.bench.load.Polling;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -34,9 +32,8 @@ class RealClusterStoryTest {
     private static final RigControlPlane.Kind KIND =
             RigControlPlane.Kind.valueOf(
                     System.getProperty("leme.rig.controlPlane", "leme").toUpperCase(Locale.ROOT));
-    private static final String CURL = "curl -fsS --max-time 60 ";
+
     private static final String CLUSTER_IP = "10.96.0.80";
-    private static final String NODE_PORT = ":30080";
 
     @AutoClose private static Rig rig;
     private static Machine first;
@@ -60,10 +57,7 @@ class RealClusterStoryTest {
                         System.out::println);
         first = rig.workers.getFirst();
         second = rig.workers.getLast();
-        rig.control.write("/tmp/story.yaml", RigDirectory.resource("story.yaml"));
-        rig.kubectl("apply -f /tmp/story.yaml");
-        rig.await("rollout status deployment/web");
-        rig.await("wait --for condition=Ready pod/client");
+        StoryApplication.deploy(rig);
     }
 
     @Test
@@ -154,11 +148,13 @@ class RealClusterStoryTest {
         List<String> old = names();
 
         List<String> answers =
-                answersDuring(() -> {
-                    rig.kubectl("set env deployment/web VERSION=2");
-                    rig.await("rollout status deployment/web");
-                    rig.await("wait --for delete pod " + String.join(" ", old));
-                });
+                StoryApplication.answersDuring(
+                        rig,
+                        () -> {
+                            rig.kubectl("set env deployment/web VERSION=2");
+                            rig.await("rollout status deployment/web");
+                            rig.await("wait --for delete pod " + String.join(" ", old));
+                        });
 
         assertThat(names()).doesNotContainAnyElementsOf(old);
         assertThat(answers).containsAnyElementsOf(old).containsAnyElementsOf(names());
@@ -171,11 +167,13 @@ class RealClusterStoryTest {
         String containers = "get pods -A -o jsonpath={..containerStatuses[*].containerID}";
         String before = rig.kubectl(containers);
 
-        answersDuring(() -> {
-            rig.controlPlane.kill();
-            assertThatThrownBy(this::webPods).hasMessageContaining("refused");
-            rig.controlPlane.start();
-        });
+        StoryApplication.answersDuring(
+                rig,
+                () -> {
+                    rig.controlPlane.kill();
+                    assertThatThrownBy(this::webPods).hasMessageContaining("refused");
+                    rig.controlPlane.start();
+                });
 
         // A kubelet that has started a new pod has also compared its old ones with the API.
         rig.kubectl("scale deployment/web --replicas 4");
@@ -188,7 +186,8 @@ class RealClusterStoryTest {
     @Test
     @Order(9)
     void aDrainMovesThePodsWithoutAFailedRequest() throws Exception {
-        answersDuring(() -> rig.await("drain worker-1 --ignore-daemonsets --force"));
+        StoryApplication.answersDuring(
+                rig, () -> rig.await("drain worker-1 --ignore-daemonsets --force"));
 
         rig.await("rollout status deployment/web");
         assertThat(webPods()).extracting(WebPod::node).containsOnly("worker-2");
@@ -225,30 +224,6 @@ class RealClusterStoryTest {
                         "sys/net/ipv4/conf/all/route_localnet")
                 .map(ProcFiles::read)
                 .toList();
-    }
-
-    /// Calls both node ports in turn while `change` runs, and requires that no request fails.
-    private static List<String> answersDuring(ThrowingCallable change) throws Exception {
-        ServerProcess client =
-                rig.control.start(
-                        "client",
-                        Machine.words(
-                                "sh -c",
-                                "for _ in $(seq 3000); do rm /tmp/stop 2>/dev/null && exit; "
-                                        + CURL
-                                        + "$0 $1; sleep 0.2; done; echo gave up",
-                                first.address() + NODE_PORT,
-                                second.address() + NODE_PORT));
-        eventually(() -> !client.logTail().isEmpty());
-        try {
-            assertThatCode(change).doesNotThrowAnyException();
-        } finally {
-            rig.control.write("/tmp/stop", "");
-            client.process().waitFor();
-        }
-        List<String> answers = Files.readAllLines(client.log());
-        assertThat(answers).allMatch(answer -> answer.startsWith("web-"));
-        return answers;
     }
 
     private void awaitAllPods(Machine from, String service) {
