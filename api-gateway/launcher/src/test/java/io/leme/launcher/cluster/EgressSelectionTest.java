@@ -67,6 +67,8 @@ class EgressSelectionTest {
         start(keys, cluster.config(control.selection("controlplane")));
 
         createCallers();
+        createConvertedKind();
+
         assertThat(get(DEFAULT + "pods/a/log", "admin")).contains("No agent available");
         assertThat(get(DEFAULT + "pods", "unknown")).contains("Unauthorized");
         assertThat(get(DEFAULT + "pods", "user")).contains("Failure");
@@ -78,11 +80,14 @@ class EgressSelectionTest {
                     metadata: {generateName: a}
                     template: {spec: {containers: [{name: a, image: a}]}}
                     """);
+            post(
+                    "/apis/b.test/v2/things",
+                    "{apiVersion: b.test/v2, kind: Thing, metadata: {name: a}}");
             return Set.copyOf(cluster.targets).size() + Set.copyOf(control.targets).size()
                     >= ports.size();
         });
         assertThat(cluster.targets)
-                .containsOnly(targets("kubelet", "service", "aggregated", "issuer"));
+                .containsOnly(targets("kubelet", "service", "aggregated", "issuer", "conversion"));
         assertThat(control.targets).containsOnly(targets("url", "authn", "authz", "audit"));
         assertThat(get("/metrics", "admin"))
                 .contains(
@@ -185,6 +190,27 @@ class EgressSelectionTest {
         }
     }
 
+    private void createConvertedKind() {
+        create(
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                """
+                metadata: {name: things.b.test}
+                spec:
+                  group: b.test
+                  scope: Cluster
+                  names: {plural: things, kind: Thing}
+                  versions:
+                  - {name: v1, served: true, storage: true, schema: %2$s}
+                  - {name: v2, served: true, storage: false, schema: %2$s}
+                  conversion:
+                    strategy: Webhook
+                    webhook:
+                      conversionReviewVersions: [v1]
+                      clientConfig: {service: {namespace: default, name: a, port: %1$d}}
+                """
+                        .formatted(port("conversion"), "{openAPIV3Schema: {type: object}}"));
+    }
+
     private Path issuers() throws IOException {
         return write(
                 "issuers",
@@ -233,11 +259,15 @@ class EgressSelectionTest {
     }
 
     private void create(String path, String yaml) {
+        assertThat(post(path, yaml)).contains("creationTimestamp");
+    }
+
+    private String post(String path, String yaml) {
         var request =
                 HttpRequest.newBuilder()
                         .header("content-type", "application/yaml")
                         .POST(HttpRequest.BodyPublishers.ofString("---\n" + yaml));
-        assertThat(send(request, path, "admin")).contains("creationTimestamp");
+        return send(request, path, "admin");
     }
 
     private String get(String path, String token) {
