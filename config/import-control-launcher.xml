@@ -27,6 +27,8 @@
   <subpackage name="cli">
     <allow pkg="io.leme"/>
     <allow pkg="ch.qos.logback"/>
+    <!-- The warm-up is a client of the API. -->
+    <allow class="com.fasterxml.jackson.databind.JsonNode"/>
   </subpackage>
 
   <!-- Clients of the HTTP API, which share only pure code with the server. -->

@@ -148,7 +148,8 @@ class KubeadmTakeoverTest {
                 rig.kubectl(
                         "-n kube-system exec leme-store-control-plane -- leme promote --yes"
                                 + " --endpoints https://127.0.0.1:2479 --cacert /pki/ca.crt"
-                                + " --cert /pki/healthcheck-client.crt --key /pki/healthcheck-client.key"));
+                                + " --cert /pki/healthcheck-client.crt"
+                                + " --key /pki/healthcheck-client.key"));
         stopEverywhere("etcd", 2379);
     }
 
@@ -163,9 +164,9 @@ class KubeadmTakeoverTest {
         stopEverywhere("kube-apiserver", 6443);
         rig.control.run(
                 "sh -c",
-                "cd /etc/kubernetes/pki/etcd; etcdctl --endpoints https://127.0.0.1:2479 --cacert ca.crt"
-                        + " --cert healthcheck-client.crt --key healthcheck-client.key"
-                        + " snapshot save /rig/leme.db");
+                "cd /etc/kubernetes/pki/etcd; etcdctl --endpoints https://127.0.0.1:2479"
+                        + " --cacert ca.crt --cert healthcheck-client.crt"
+                        + " --key healthcheck-client.key snapshot save /rig/leme.db");
         stopEverywhere("leme-store", 2479);
         String cluster =
                 rig.machines().stream()

@@ -29,28 +29,6 @@ final class WarmUpRollouts {
               "conditions":[{"type":"Ready","status":"True"}]}}
             """;
 
-    /// Its pods tolerate everything, because the nodes send no heartbeats.
-    private static final String DEPLOYMENT =
-            """
-            {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},
-             "spec":{"replicas":%d,"selector":{"matchLabels":{"app":"web"}},
-              "template":{"metadata":{"labels":{"app":"web"}},
-               "spec":{"terminationGracePeriodSeconds":0,"tolerations":[{"operator":"Exists"}],
-                "containers":[{"name":"web","image":"example.com/web:1.0"}]}}}}
-            """;
-
-    private static final String TOKEN =
-            """
-            {"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest",
-             "spec":{"expirationSeconds":3607,
-              "boundObjectRef":{"apiVersion":"v1","kind":"Pod","name":"%s","uid":"%s"}}}
-            """;
-    private static final String EVENT =
-            """
-            {"apiVersion":"v1","kind":"Event","metadata":{"name":"%1$s.%2$s"},
-             "involvedObject":{"kind":"Pod","namespace":"default","name":"%1$s","uid":"%2$s"},
-             "type":"Normal","reason":"Started","count":1,"source":{"component":"kubelet"}}
-            """;
     private static final String STATUS =
             """
             {"status":{"phase":"%1$s","hostIP":"192.0.2.1","hostIPs":[{"ip":"192.0.2.1"}],
@@ -77,13 +55,27 @@ final class WarmUpRollouts {
         int replicas = Math.ceilDiv(pods, POD_COST);
         try (var _ = kubelet.watch("/api/v1/" + ON_NODE + "&watch=true", PROTOBUF);
                 var _ = admin.watch(NAMESPACE + "pods?watch=true", JSON)) {
-            admin.create(DEPLOYMENTS, DEPLOYMENT.formatted(replicas));
+            deploy(replicas);
             awaitScheduled(replicas);
             JsonNode own = kubelet.get(NAMESPACE + ON_NODE).path("items");
             WarmUpClient.inParallel(own.size(), number -> start(own.path(number)));
             admin.send("DELETE", DEPLOYMENTS + "/web", JSON);
             awaitScheduled(0);
         }
+    }
+
+    /// The pods tolerate everything, because the nodes send no heartbeats.
+    private void deploy(int replicas) throws IOException, InterruptedException {
+        admin.create(
+                DEPLOYMENTS,
+                """
+                {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"web"},
+                 "spec":{"replicas":%d,"selector":{"matchLabels":{"app":"web"}},
+                  "template":{"metadata":{"labels":{"app":"web"}},
+                   "spec":{"terminationGracePeriodSeconds":0,"tolerations":[{"operator":"Exists"}],
+                    "containers":[{"name":"web","image":"example.com/web:1.0"}]}}}}
+                """
+                        .formatted(replicas));
     }
 
     private void awaitScheduled(int pods) throws IOException, InterruptedException {
@@ -101,8 +93,22 @@ final class WarmUpRollouts {
         String name = pod.at("/metadata/name").asText();
         String uid = pod.at("/metadata/uid").asText();
         report(name, STATUS.formatted("Pending", "False"));
-        kubelet.create(NAMESPACE + "serviceaccounts/default/token", TOKEN.formatted(name, uid));
-        kubelet.create(NAMESPACE + "events", EVENT.formatted(name, uid));
+        kubelet.create(
+                NAMESPACE + "serviceaccounts/default/token",
+                """
+                {"apiVersion":"authentication.k8s.io/v1","kind":"TokenRequest",
+                 "spec":{"expirationSeconds":3607,
+                  "boundObjectRef":{"apiVersion":"v1","kind":"Pod","name":"%s","uid":"%s"}}}
+                """
+                        .formatted(name, uid));
+        kubelet.create(
+                NAMESPACE + "events",
+                """
+                {"apiVersion":"v1","kind":"Event","metadata":{"name":"%1$s.%2$s"},
+                 "involvedObject":{"kind":"Pod","namespace":"default","name":"%1$s","uid":"%2$s"},
+                 "type":"Normal","reason":"Started","count":1,"source":{"component":"kubelet"}}
+                """
+                        .formatted(name, uid));
         report(name, STATUS.formatted("Running", "True"));
     }
 
