@@ -102,7 +102,16 @@ public final class RigControlPlane implements ProcessGroup {
 
     /// Runs the commands of kubeadm's static pods.
     private String startKubernetes() throws IOException, InterruptedException {
-        configureKubeadm("etcd: {local: {dataDir: /rig/etcd}}");
+        // Nothing would restart a server that has lost its lease on an overloaded machine.
+        configureKubeadm(
+                """
+                etcd: {local: {dataDir: /rig/etcd}}
+                controllerManager: &patient
+                  extraArgs:
+                  - {name: leader-elect-lease-duration, value: 6m}
+                  - {name: leader-elect-renew-deadline, value: 5m}
+                scheduler: *patient
+                """);
         runPhases("certs all", "kubeconfig all", "etcd local", "control-plane all");
         machine.run("cp /etc/kubernetes/super-admin.conf /rig/kubeconfig");
         for (String name : Kind.KUBERNETES.programs()) {
@@ -129,8 +138,8 @@ public final class RigControlPlane implements ProcessGroup {
         return finishKubeadm();
     }
 
-    /// @param setting a further line of the ClusterConfiguration
-    void configureKubeadm(String setting) throws IOException, InterruptedException {
+    /// @param more further fields of the ClusterConfiguration
+    void configureKubeadm(String more) throws IOException, InterruptedException {
         machine.write(
                 "/rig/kubeadm.yaml",
                 RigDirectory.resource("kubeadm.yaml")
@@ -138,7 +147,7 @@ public final class RigControlPlane implements ProcessGroup {
                                         machine.address(),
                                         machine.run("kubeadm version -o short"),
                                         POD_NETWORK)
-                        + setting);
+                        + more);
         // kubeadm looks for a default route even if it is given the address.
         machine.run("ip route add default dev eth0");
     }
