@@ -3,6 +3,7 @@ package io.leme.gateway.http.connect;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.leme.gateway.http.wire.ChunkInputStream;
+import io.leme.machinery.memory.TimeSlice;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,6 +47,7 @@ final class HtmlLinks {
     private final UnaryOperator<String> rewrite;
     private final ByteBuffer input = ByteBuffer.allocate(CHUNK_BYTES).flip();
     private final StringBuilder output = new StringBuilder();
+    private final TimeSlice slice = new TimeSlice();
     private @Nullable InputStream decoded;
     private State state = State.TEXT;
     private String element = "";
@@ -54,7 +56,7 @@ final class HtmlLinks {
     /// The quote that ends the current value, or a space if it has none.
     private char quote;
 
-    /// The start of the current value, if it is a link.
+    /// Buffers the attribute value that is being read; null unless it is a URL to rewrite.
     private @Nullable StringBuilder link;
 
     /// The text that ends [State#SKIPPING], and how much of it was seen.
@@ -83,6 +85,8 @@ final class HtmlLinks {
         if (decoded == null) {
             decoded = gzip ? new GZIPInputStream(page) : page;
         }
+        // Yields to other requests, because a compressed page rarely waits for the network.
+        slice.check();
         output.setLength(0);
         if (!input.hasRemaining()) {
             int read = decoded.read(input.array());
@@ -176,7 +180,7 @@ final class HtmlLinks {
         } else if (next != terminator.charAt(0)) {
             matched = 0;
         } else if (next != '-') {
-            // A comment may end with more than two dashes.
+            // Starts the match again, except for a further dash, because `--->` ends a comment.
             matched = 1;
         }
         return matched == terminator.length() ? State.TEXT : State.SKIPPING;

@@ -176,7 +176,12 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
     }
 
     private String proxied(String location, String authority) {
-        String local = location.replaceFirst("^(https?:)?//" + Pattern.quote(authority) + "/", "/");
+        String local = location;
+        for (String scheme : List.of("//", "http://", "https://")) {
+            if (location.startsWith(scheme + authority + "/")) {
+                local = location.substring(scheme.length() + authority.length());
+            }
+        }
         boolean absolutePath = local.startsWith("/") && !local.startsWith("//");
         return absolutePath && !local.startsWith(prefix) ? encoded(prefix) + local : local;
     }
