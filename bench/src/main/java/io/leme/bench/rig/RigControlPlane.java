@@ -102,7 +102,7 @@ public final class RigControlPlane implements ProcessGroup {
 
     /// Runs the commands of kubeadm's static pods.
     private String startKubernetes() throws IOException, InterruptedException {
-        // Nothing would restart a server that has lost its lease on an overloaded machine.
+        // Uses long leases, because a server exits if it loses its lease, and is not restarted.
         configureKubeadm(
                 """
                 etcd: {local: {dataDir: /rig/etcd}}
@@ -180,7 +180,7 @@ public final class RigControlPlane implements ProcessGroup {
         return Objects.requireNonNull(servers.get(name), name);
     }
 
-    /// Sends SIGKILL to all servers. [#start] restarts them if one is Leme.
+    /// Sends SIGKILL to all servers. [#start] can restart [Kind#LEME] and [Kind#MIXED].
     void kill() {
         for (ServerProcess server : servers.values()) {
             server.process().children().forEach(ProcessHandle::destroyForcibly);

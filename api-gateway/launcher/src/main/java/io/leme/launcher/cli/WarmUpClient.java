@@ -76,7 +76,7 @@ final class WarmUpClient {
         }
     }
 
-    /// Discards the events of a watch until the result is closed.
+    /// Opens a watch and discards its events. Closing the result ends the watch.
     Closeable watch(String path, String type) throws IOException, InterruptedException {
         InputStream events = client.stream(request(path).with("accept", type), TIMEOUT).body();
         Thread.startVirtualThread(

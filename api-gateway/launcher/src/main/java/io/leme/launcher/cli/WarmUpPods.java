@@ -18,7 +18,7 @@ final class WarmUpPods {
             {"status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}
             """;
 
-    /// One of so many pods is also read, updated and patched.
+    /// Every n-th pod is also read, updated and patched.
     private static final int CHANGED_EVERY = 4;
 
     private final String podText = BundledText.read(WarmUpPods.class, "warm-up-pod.json");
@@ -31,7 +31,7 @@ final class WarmUpPods {
         ownerUid = client.get(NAMESPACE + "serviceaccounts/web").at("/metadata/uid").asText();
     }
 
-    /// Creates so many pods under a watch, and deletes them.
+    /// Creates and deletes the given number of pods while a watch is open.
     void round(int pods) throws IOException, InterruptedException {
         try (var _ = client.watch(NAMESPACE + "pods?watch=true", PROTOBUF)) {
             WarmUpClient.inParallel(pods, this::createAndDelete);

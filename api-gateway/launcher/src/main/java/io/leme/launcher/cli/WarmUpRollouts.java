@@ -19,7 +19,7 @@ final class WarmUpRollouts {
     private static final String ON_NODE = "pods?fieldSelector=spec.nodeName%3Dnode-1";
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /// A pod takes about this many times the requests of one of [WarmUpPods].
+    /// Divides the number of pods, because each causes more requests than in [WarmUpPods].
     private static final int POD_COST = 3;
 
     private static final String NODE =
@@ -46,7 +46,7 @@ final class WarmUpRollouts {
             throws IOException, InterruptedException {
         this.admin = admin;
         this.kubelet = kubelet;
-        // The scheduler would not score a single node.
+        // Creates two nodes, because the scheduler skips scoring if there is only one.
         admin.create("/api/v1/nodes", NODE.formatted(1));
         admin.create("/api/v1/nodes", NODE.formatted(2));
     }
@@ -64,7 +64,7 @@ final class WarmUpRollouts {
         }
     }
 
-    /// The pods tolerate everything, because the nodes send no heartbeats.
+    /// The pods tolerate all taints, because the nodes send no heartbeats.
     private void deploy(int replicas) throws IOException, InterruptedException {
         admin.create(
                 DEPLOYMENTS,
