@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /// The state machine that the log drives. [#apply] and [#advance] are called by one thread, in log
-/// order. After an exception from any method the caller ends the process.
+/// order. After an exception from any method but [#checkpoint] and [#receive], the caller ends the
+/// process.
 public interface ReplicatedState {
     /// The last entry whose effects are in the state. Can be called at any time, also before the
     /// log opens.
@@ -31,12 +32,19 @@ public interface ReplicatedState {
     LogPosition flush();
 
     /// Writes a consistent copy (with hard links where possible) to `directory`, which must not
-    /// exist, and returns its position. May be called while [#apply] runs.
+    /// exist, and returns its position. Throws unless the copy matches the checksums from when its
+    /// data was written. May be called while [#apply] runs.
     LogPosition checkpoint(Path directory);
+
+    /// The same, and runs `progress` again and again while a large copy is verified.
+    default LogPosition checkpoint(Path directory, Runnable progress) {
+        return checkpoint(directory);
+    }
 
     /// Takes over a checkpoint of another member that is not behind this state. `directory` is
     /// moved. The state doesn't change before [#replace], but a start after a crash begins with the
     /// checkpoint, so the log may be deleted from here on. May be called while [#apply] runs.
+    /// Throws and changes nothing if the checkpoint is damaged.
     void receive(Path directory);
 
     /// Replaces the whole state by the checkpoint that was received last, atomically even in a

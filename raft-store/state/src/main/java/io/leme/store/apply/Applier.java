@@ -1,6 +1,7 @@
 package io.leme.store.apply;
 
 import io.leme.store.auth.AuthState;
+import io.leme.store.base.DamagedDataException;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
@@ -23,10 +24,12 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
+import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
+import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.memtable.MemTableBackend;
 import io.leme.store.storage.space.UnflushedRows;
@@ -35,6 +38,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// The state machine: applies log entries to the tables and publishes the results.
 ///
@@ -55,6 +59,7 @@ public final class Applier
     private final BackendFactory backends;
     private final CommandAdmission admission = new CommandAdmission();
     private final ApplyObserver observer;
+    private final StateDamage damage;
     private final LatestVersionCache latest = LatestVersionCache.sizedForHeap();
     private final ReadAhead readAhead = new ReadAhead(latest);
     private final SnapshotPublisher publisher = new SnapshotPublisher();
@@ -97,14 +102,37 @@ public final class Applier
     /// @throws io.leme.store.storage.UnknownFormatException when the state was written by a release
     ///   with another format
     public Applier(Path root, BackendFactory backends, ApplyObserver observer) {
+        this(root, backends, observer, _ -> {});
+    }
+
+    /// Opens the state in the same way. Whatever fails because a file of this state is damaged,
+    /// this constructor too, has a [DamagedDataException] among its causes.
+    ///
+    /// @param onDamage called once, for the first damage that is found in the open state, and never
+    ///   for a copy. It runs on the thread that found it, so it must not wait for [#close].
+    public Applier(
+            Path root,
+            BackendFactory backends,
+            ApplyObserver observer,
+            Consumer<DamagedDataException> onDamage) {
+        this.damage = new StateDamage(onDamage);
         this.directory = new StateDirectory(root);
         this.backends = backends;
         this.observer = observer;
-        startOn(StateRecovery.open(directory, backends));
+        startOn(recover(directory, backends));
         load();
     }
 
+    private static Backend recover(StateDirectory directory, BackendFactory backends) {
+        try {
+            return StateRecovery.open(directory, backends);
+        } catch (CorruptionException found) {
+            throw StateDamage.of(found);
+        }
+    }
+
     private void startOn(Backend engine) {
+        engine.onCorruption(damage::report);
         backend = new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
     }
 
@@ -273,10 +301,34 @@ public final class Applier
 
     @Override
     public LogPosition checkpoint(Path target) {
+        return checkpoint(target, () -> {});
+    }
+
+    @Override
+    public LogPosition checkpoint(Path target, Runnable progress) {
         backend.checkpoint(target);
         try (Backend copy = backends.open(target)) {
+            copy.verifyCopy(_ -> progress.run());
             return logPosition(StatePosition.read(copy));
+        } catch (CorruptionException inCopy) {
+            // Only the live files show whether this member is damaged, or just the copy.
+            backend.verify(VerificationProgress.NONE);
+            throw inCopy;
         }
+    }
+
+    /// Writes a checkpoint without reading its tables, for a caller that only returns to it.
+    public void checkpointUnverified(Path target) {
+        backend.checkpoint(target);
+    }
+
+    /// Checks each file of the state once against its checksums, and pauses after each to keep the
+    /// rate. Delays no other call, and returns early when the state is closed or replaced.
+    ///
+    /// @throws io.leme.store.storage.StorageException for damage, which is reported first, and for
+    ///   an I/O error
+    public void verify(long bytesPerSecond) throws InterruptedException {
+        backend.verify(VerificationProgress.limitedTo(bytesPerSecond));
     }
 
     @Override
@@ -291,6 +343,9 @@ public final class Applier
         replacing = true;
         try {
             swap();
+        } catch (CorruptionException found) {
+            // The log was deleted for the received state, so that is this member's own by now.
+            throw StateDamage.of(found);
         } finally {
             replacing = false;
         }
@@ -321,9 +376,9 @@ public final class Applier
         }
     }
 
-    /// Also checks that the replacement can be opened, before the current state is given up.
+    /// Also verifies the replacement, before the current state is given up.
     private void requireNewer(Path replacement) {
-        long offered = StateRecovery.appliedIn(replacement, backends);
+        long offered = StateRecovery.appliedIn(replacement, backends::openVerified);
         if (offered < position.appliedIndex()) {
             throw new IllegalArgumentException(
                     "state at entry %d would replace state at entry %d"

@@ -5,11 +5,15 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.UnknownFormatException;
+import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.files.StateDirectory;
 import java.nio.file.Path;
 
 /// Opens the state of a member at its start, also after a crash while it was being replaced.
 final class StateRecovery {
+    /// A larger state is not read in whole, because that would delay each start.
+    private static final long MAX_VERIFIED_BYTES = 256 << 20;
+
     private StateRecovery() {}
 
     /// @throws UnknownFormatException when this release cannot read the state
@@ -19,11 +23,15 @@ final class StateRecovery {
         }
         Backend opened = backends.open(directory.current());
         try {
+            if (opened.sizeBytes() <= MAX_VERIFIED_BYTES) {
+                opened.verify(VerificationProgress.NONE);
+            }
             StateFormat.checkAndWrite(opened);
             return opened;
-        } catch (UnknownFormatException unknownFormat) {
-            opened.close();
-            throw unknownFormat;
+        } catch (RuntimeException failure) {
+            try (opened) {
+                throw failure;
+            }
         }
     }
 
@@ -32,6 +40,7 @@ final class StateRecovery {
     /// current state is newer if it went on after a copy that was not needed in the end.
     private static void chooseState(StateDirectory directory, BackendFactory backends) {
         if (appliedIn(directory.received(), backends) > appliedIn(directory.current(), backends)) {
+            backends.openVerified(directory.received()).close();
             directory.swap();
         } else {
             directory.drop();

@@ -2,6 +2,7 @@ package io.leme.store.storage;
 
 import io.leme.store.base.Bytes;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// An open storage engine with its tables. Direct reads return the latest written rows; [#snapshot]
@@ -40,6 +41,20 @@ public interface Backend extends Reader, AutoCloseable {
     /// Writes a copy of the state at some point at or after the call to `directory`, which must not
     /// exist and must be on the same file system. A backend can be opened on it.
     void checkpoint(Path directory);
+
+    /// Checks all files against the checksums from when they were written. Delays no other call,
+    /// and returns early when the backend is closed.
+    <E extends Exception> void verify(VerificationProgress<E> progress) throws E;
+
+    /// Like [#verify], for a backend that nobody writes. Compactions wait meanwhile, because they
+    /// would replace the files that a checkpoint shares with its original.
+    default void verifyCopy(VerificationProgress<RuntimeException> progress) {
+        verify(progress);
+    }
+
+    /// Passes each corruption that a call or background work finds from now on to `handler`, which
+    /// returns what the call throws.
+    void onCorruption(Function<CorruptionException, StorageException> handler);
 
     /// Approximate size of the tables, on disk and in memory.
     long sizeBytes();

@@ -6,4 +6,19 @@ import java.nio.file.Path;
 @FunctionalInterface
 public interface BackendFactory {
     Backend open(Path directory);
+
+    /// Opens a copy of a state, and verifies all of its files.
+    ///
+    /// @throws CorruptionException when it is damaged
+    default Backend openVerified(Path directory) {
+        Backend copy = open(directory);
+        try {
+            copy.verifyCopy(VerificationProgress.NONE);
+            return copy;
+        } catch (RuntimeException failure) {
+            try (copy) {
+                throw failure;
+            }
+        }
+    }
 }

@@ -27,6 +27,18 @@ public final class CloseGuard {
         users++;
     }
 
+    /// Returns false when closed.
+    public synchronized boolean tryEnter() {
+        if (!closed) {
+            users++;
+        }
+        return !closed;
+    }
+
+    public synchronized boolean isClosed() {
+        return closed;
+    }
+
     public synchronized void leave() {
         if (users == 0) {
             throw new IllegalStateException(name + " was left more often than entered");

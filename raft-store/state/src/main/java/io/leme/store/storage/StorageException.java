@@ -1,7 +1,7 @@
 package io.leme.store.storage;
 
 /// The storage engine or its files have failed. This cannot be handled: the member stops.
-public final class StorageException extends RuntimeException {
+public sealed class StorageException extends RuntimeException permits CorruptionException {
     private static final long serialVersionUID = 1L;
 
     public StorageException(String message) {

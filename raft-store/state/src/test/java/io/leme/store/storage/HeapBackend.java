@@ -5,6 +5,7 @@ import io.leme.store.base.Ticker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A backend in sorted maps. It follows the same contract as the real engine, and also loses on a
@@ -103,6 +104,13 @@ public final class HeapBackend implements Backend {
         }
         tables.save(target);
     }
+
+    /// Does nothing: its file has no checksums.
+    @Override
+    public <E extends Exception> void verify(VerificationProgress<E> progress) throws E {}
+
+    @Override
+    public void onCorruption(Function<CorruptionException, StorageException> handler) {}
 
     @Override
     public synchronized long sizeBytes() {

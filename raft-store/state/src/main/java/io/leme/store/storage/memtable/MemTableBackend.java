@@ -4,10 +4,12 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
+import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
+import io.leme.store.storage.VerificationProgress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps recently written rows in a memtable, in front of an engine that receives them in large
@@ -341,6 +344,16 @@ public final class MemTableBackend implements Backend {
     @Override
     public void checkpoint(Path directory) {
         drainToEngine().checkpoint(directory);
+    }
+
+    @Override
+    public <E extends Exception> void verify(VerificationProgress<E> progress) throws E {
+        engine.verify(progress);
+    }
+
+    @Override
+    public void onCorruption(Function<CorruptionException, StorageException> handler) {
+        engine.onCorruption(handler);
     }
 
     @Override

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /// run, and they write no faster than it is watched. They resume when the free space has doubled,
 /// or after a minute.
 ///
-/// Threads: one of its own, which also runs [HistoryCompression]; the methods may be called by any.
+/// Threads: one of its own, which also runs [HistoryCompression] and looks for background errors;
+/// the methods may be called by any.
 final class CompactionGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionGuard.class);
 
@@ -43,6 +44,7 @@ final class CompactionGuard implements AutoCloseable {
     private final ColumnFamilies families;
     private final RateLimiter rate;
     private final HistoryCompression compression;
+    private final RocksFailures failures;
     private final Path directory;
     private final Thread thread;
 
@@ -62,8 +64,10 @@ final class CompactionGuard implements AutoCloseable {
             RocksDB database,
             ColumnFamilies families,
             RocksOptions options,
+            RocksFailures failures,
             Path directory,
             Ticker ticker) {
+        this.failures = failures;
         this.ticker = ticker;
         this.database = database;
         this.families = families;
@@ -114,6 +118,7 @@ final class CompactionGuard implements AutoCloseable {
         if (closed) {
             return false;
         }
+        failures.checkBackground(database);
         compression.check();
         FreeSpace space = FreeSpace.of(directory);
         long free = space.freeBytes();
@@ -174,8 +179,9 @@ final class CompactionGuard implements AutoCloseable {
         }
     }
 
-    /// Pauses or resumes the compactions of a new family, like those of the others.
-    synchronized void familyCreated() {
+    /// Pauses or resumes the compactions of a new family, like those of the others. RocksDB also
+    /// writes a new `OPTIONS` file.
+    synchronized void renewOptions() {
         setAutomatic(!paused);
     }
 

@@ -5,12 +5,14 @@ import io.leme.store.base.Ticker;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.CloseGuard;
+import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.NotInMemoryException;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.UnknownFormatException;
+import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.ColumnFamilies.Family;
 import java.io.IOException;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
@@ -52,6 +55,8 @@ public final class RocksBackend implements Backend {
     private final ManualCompaction compaction;
     private final RocksLatencyMetrics latencies;
     private final CloseGuard closeGuard;
+    private final RocksFailures failures = new RocksFailures();
+    private final LiveFiles files;
 
     private RocksBackend(
             RocksOptions options,
@@ -66,8 +71,10 @@ public final class RocksBackend implements Backend {
         this.database = database;
         this.families = families;
         this.latencies = latencies;
-        this.guard = new CompactionGuard(database, families, options, directory, ticker);
+        this.guard = new CompactionGuard(database, families, options, failures, directory, ticker);
         this.compaction = new ManualCompaction(database, families, directory, guard);
+        this.files = new LiveFiles(database, directory, closeGuard, failures);
+        files.markManifest();
     }
 
     /// Opens the database in `directory`, and creates both if they do not exist.
@@ -86,6 +93,7 @@ public final class RocksBackend implements Backend {
                                     + " name the directory by a symbolic link"));
         }
         DurableFiles.createDirectories(directory);
+        Manifest.verifyBeforeOpen(directory);
         boolean compactsAtOpen = CompactionGuard.hasRoomForAnyCompaction(directory);
         var options = new RocksOptions(RocksSettings.DEFAULT, compactsAtOpen);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
@@ -104,7 +112,16 @@ public final class RocksBackend implements Backend {
             throw later;
         } catch (RocksDBException e) {
             options.close();
-            throw new StorageException("cannot open the database in " + directory, e);
+            throw RocksFailures.translate("cannot open the database in " + directory, e);
+        }
+    }
+
+    /// Verifies one file of a copy without the others, if it is a table file.
+    ///
+    /// @throws CorruptionException when it is damaged
+    public static void verifyFile(Path file) {
+        if (TableFile.isNamed(file.toString())) {
+            TableFile.verifyBlocks(file);
         }
     }
 
@@ -127,10 +144,10 @@ public final class RocksBackend implements Backend {
         closeGuard.enter();
         try {
             Family family = families.create(table);
-            guard.familyCreated();
+            guard.renewOptions();
             return family;
         } catch (RocksDBException e) {
-            throw new StorageException("cannot create the table " + table.label(), e);
+            throw failures.report("cannot create the table " + table.label(), e);
         } finally {
             closeGuard.leave();
         }
@@ -153,7 +170,7 @@ public final class RocksBackend implements Backend {
         try (var nativeBatch = nativeBatch(batch)) {
             database.write(writeOptions, nativeBatch);
         } catch (RocksDBException e) {
-            throw new StorageException("cannot write", e);
+            throw failures.report("cannot write", e);
         } finally {
             closeGuard.leave();
         }
@@ -193,7 +210,7 @@ public final class RocksBackend implements Backend {
             if (isIncomplete(e)) {
                 throw new NotInMemoryException();
             }
-            throw new StorageException("cannot read", e);
+            throw failures.report("cannot read", e);
         }
     }
 
@@ -219,7 +236,8 @@ public final class RocksBackend implements Backend {
                 bounds,
                 readOptions,
                 own -> database.newIterator(families.toRead(table), own),
-                closeGuard);
+                closeGuard,
+                failures);
     }
 
     @Override
@@ -243,8 +261,9 @@ public final class RocksBackend implements Backend {
         closeGuard.enter();
         try (var wait = new FlushOptions().setWaitForFlush(true)) {
             families.flush(wait);
+            files.markManifest();
         } catch (RocksDBException e) {
-            throw new StorageException("cannot flush", e);
+            throw failures.report("cannot flush", e);
         } finally {
             closeGuard.leave();
         }
@@ -255,13 +274,43 @@ public final class RocksBackend implements Backend {
         closeGuard.enter();
         long startNanos = ticker.nanos();
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
-            checkpoint.createCheckpoint(directory.toString());
+            // A copy of a damaged manifest may open as an older state.
+            files.verifyManifestAndSizes();
+            try {
+                checkpoint.createCheckpoint(directory.toString());
+            } catch (RocksDBException first) {
+                // It also fails for a cut or missing OPTIONS file, which nothing else reads.
+                guard.renewOptions();
+                checkpoint.createCheckpoint(directory.toString());
+            }
             latencies.checkpoint().accept(ticker.nanos() - startNanos);
         } catch (RocksDBException e) {
-            throw new StorageException("cannot write a checkpoint to " + directory, e);
+            throw failures.report("cannot write a checkpoint to " + directory, e);
         } finally {
             closeGuard.leave();
         }
+    }
+
+    @Override
+    public <E extends Exception> void verify(VerificationProgress<E> progress) throws E {
+        files.verify(progress);
+    }
+
+    @Override
+    public void verifyCopy(VerificationProgress<RuntimeException> progress) {
+        closeGuard.enter();
+        database.abortAllCompactions();
+        try {
+            files.verify(progress);
+        } finally {
+            database.resumeAllCompactions();
+            closeGuard.leave();
+        }
+    }
+
+    @Override
+    public void onCorruption(Function<CorruptionException, StorageException> handler) {
+        failures.onCorruption(handler);
     }
 
     @Override
@@ -288,7 +337,7 @@ public final class RocksBackend implements Backend {
             }
             return sum;
         } catch (RocksDBException e) {
-            throw new StorageException("cannot measure", e);
+            throw failures.report("cannot measure", e);
         } finally {
             closeGuard.leave();
         }
@@ -303,7 +352,7 @@ public final class RocksBackend implements Backend {
             compaction.run();
             latencies.compact().accept(ticker.nanos() - startNanos);
         } catch (RocksDBException e) {
-            throw new StorageException("cannot compact", e);
+            throw failures.report("cannot compact", e);
         } finally {
             closeGuard.leave();
         }
@@ -337,8 +386,9 @@ public final class RocksBackend implements Backend {
     private void flushBeforeClose() {
         try (var wait = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
             families.flush(wait);
+            files.markManifest();
         } catch (RocksDBException e) {
-            throw new StorageException("cannot flush before closing", e);
+            throw failures.report("cannot flush before closing", e);
         }
     }
 
@@ -346,7 +396,7 @@ public final class RocksBackend implements Backend {
         try {
             database.closeE();
         } catch (RocksDBException e) {
-            throw new StorageException("cannot close the database", e);
+            throw failures.report("cannot close the database", e);
         }
     }
 }

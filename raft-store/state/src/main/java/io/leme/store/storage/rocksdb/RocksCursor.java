@@ -3,7 +3,6 @@ package io.leme.store.storage.rocksdb;
 import io.leme.store.base.Bytes;
 import io.leme.store.storage.CloseGuard;
 import io.leme.store.storage.Cursor;
-import io.leme.store.storage.StorageException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -24,6 +23,7 @@ final class RocksCursor implements Cursor {
     private final @Nullable Slice lower;
     private final @Nullable Slice upper;
     private final CloseGuard closeGuard;
+    private final RocksFailures failures;
     private final Bounds bounds;
     private byte[] key = new byte[INITIAL_KEY_BYTES];
     private byte[] value = new byte[INITIAL_VALUE_BYTES];
@@ -42,7 +42,9 @@ final class RocksCursor implements Cursor {
             Bounds bounds,
             ReadOptions shared,
             Function<ReadOptions, RocksIterator> open,
-            CloseGuard closeGuard) {
+            CloseGuard closeGuard,
+            RocksFailures failures) {
+        this.failures = failures;
         this.bounds = bounds;
         this.closeGuard = closeGuard;
         this.options = new ReadOptions(shared);
@@ -126,7 +128,7 @@ final class RocksCursor implements Cursor {
         try {
             iterator.status();
         } catch (RocksDBException e) {
-            throw new StorageException("cannot read on", e);
+            throw failures.report("cannot read on", e);
         }
     }
 

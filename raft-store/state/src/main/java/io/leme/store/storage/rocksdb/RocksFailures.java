@@ -1,0 +1,61 @@
+package io.leme.store.storage.rocksdb;
+
+import io.leme.store.storage.CorruptionException;
+import io.leme.store.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.function.Function;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/// Translates the errors of one database, and passes each corruption to its handler.
+///
+/// Threads: any.
+final class RocksFailures {
+    private volatile Function<CorruptionException, StorageException> handler = found -> found;
+
+    void onCorruption(Function<CorruptionException, StorageException> next) {
+        handler = next;
+    }
+
+    /// Translates without reporting.
+    static StorageException translate(String message, RocksDBException error) {
+        return error.getStatus() != null && error.getStatus().getCode() == Status.Code.Corruption
+                ? new CorruptionException(message + ": " + error.getMessage())
+                : new StorageException(message, error);
+    }
+
+    static StorageException translate(Path file, IOException error) {
+        return error instanceof NoSuchFileException missing
+                ? new CorruptionException(missing.getFile() + " is missing")
+                : new StorageException("cannot read " + file, error);
+    }
+
+    /// Returns the exception to throw.
+    StorageException report(String message, RocksDBException error) {
+        return report(translate(message, error));
+    }
+
+    StorageException report(StorageException failure) {
+        return failure instanceof CorruptionException found ? handler.apply(found) : failure;
+    }
+
+    /// Reports what a flush or a compaction has found. Writes an empty batch, because RocksDB
+    /// returns such an error only to the next writer.
+    void checkBackground(RocksDB database) {
+        try {
+            if (database.getLongProperty("rocksdb.background-errors") > 0) {
+                try (var options = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+                        var nothing = new WriteBatch()) {
+                    database.write(options, nothing);
+                }
+            }
+        } catch (RocksDBException e) {
+            var _ = report("cannot flush or compact", e);
+        }
+    }
+}
