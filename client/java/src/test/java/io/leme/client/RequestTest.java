@@ -90,6 +90,15 @@ final class RequestTest {
     }
 
     @Test
+    void aWriteThatASickMemberTurnsAwayIsSentToAnother() {
+        first.faults().unavailable(1, "there is no connection available");
+
+        assertThat(client.kv().put(A, ONE).revision()).isEqualTo(2);
+        assertThat(first.faults().requestCount()).isEqualTo(1);
+        assertThat(second.faults().requestCount()).isEqualTo(1);
+    }
+
+    @Test
     void readsSucceedWhileAMemberIsDown() throws InterruptedException {
         store.put("a", "1");
         first.kill();

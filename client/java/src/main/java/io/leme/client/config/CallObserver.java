@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Observes each gRPC call, for metrics and traces. Its methods run on the threads that make the
-/// calls, and must not block.
+/// calls, and must not block. It does not see the probes by which the client compares members.
 @FunctionalInterface
 public interface CallObserver {
     /// A call starts. A request that is retried makes several; watches and renewals of leases are

@@ -24,6 +24,7 @@ public final class FakeEtcd implements AutoCloseable {
     private final String inProcessName;
 
     private final Faults faults = new Faults();
+    private final FakeProbes probes = new FakeProbes();
     private final FakeWatch watch;
     private final FakeLease lease;
     private Server server;
@@ -75,7 +76,8 @@ public final class FakeEtcd implements AutoCloseable {
 
     private Server build() {
         return builder()
-                .addService(new FakeKv(store, faults))
+                .addService(new FakeKv(store, faults, probes))
+                .addService(new FakeAuth(faults))
                 .addService(watch)
                 .addService(lease)
                 .addService(new FakeMaintenance(store, faults))
@@ -103,6 +105,10 @@ public final class FakeEtcd implements AutoCloseable {
 
     public Faults faults() {
         return faults;
+    }
+
+    public FakeProbes probes() {
+        return probes;
     }
 
     public FakeWatch watch() {

@@ -18,15 +18,17 @@ import java.util.List;
 final class FakeKv extends KVGrpc.KVImplBase {
     private final FakeStore store;
     private final Faults faults;
+    private final FakeProbes probes;
 
-    FakeKv(FakeStore store, Faults faults) {
+    FakeKv(FakeStore store, Faults faults, FakeProbes probes) {
         this.store = store;
         this.faults = faults;
+        this.probes = probes;
     }
 
     @Override
     public void range(RangeRequest request, StreamObserver<RangeResponse> client) {
-        if (!faults.accept(client)) {
+        if (probes.handle(request, client) || !faults.accept(client)) {
             return;
         }
         if (request.getRevision() > 0 && request.getRevision() < store.compacted()) {

@@ -64,21 +64,22 @@ final class ChannelFactory implements AutoCloseable {
 
     /// Does not limit the size of responses, as etcd's own client: the limit of the request bounds
     /// them.
-    ManagedChannel channel(Endpoint endpoint) {
+    ManagedChannel channel(Endpoint endpoint, OpenCalls calls) {
+        List<ClientInterceptor> interceptors = interceptors(endpoint, calls);
         return endpoint.security() == Endpoint.Security.IN_PROCESS
-                ? inProcess(endpoint)
-                : overNetwork(endpoint);
+                ? inProcess(endpoint, interceptors)
+                : overNetwork(endpoint, interceptors);
     }
 
     /// The last one comes first to a call: the observer sees the requests for tokens too.
-    private List<ClientInterceptor> interceptors(Endpoint endpoint) {
+    private List<ClientInterceptor> interceptors(Endpoint endpoint, OpenCalls calls) {
         List<ClientInterceptor> interceptors = new ArrayList<>();
         CallObserver observer = settings.observer();
         if (observer != null) {
             interceptors.add(new CallObservation(observer, endpoint));
         }
         if (authentication != null) {
-            interceptors.add(authentication);
+            interceptors.add(authentication.interceptor(calls));
         }
         if (!settings.namespace().isEmpty()) {
             interceptors.add(new KeyNamespace(settings.namespace()));
@@ -87,20 +88,20 @@ final class ChannelFactory implements AutoCloseable {
     }
 
     /// Responses arrive on gRPC's own threads, because the server sends them while it holds locks.
-    private ManagedChannel inProcess(Endpoint endpoint) {
+    private ManagedChannel inProcess(Endpoint endpoint, List<ClientInterceptor> interceptors) {
         return InProcessChannelBuilder.forName(endpoint.host())
-                .intercept(interceptors(endpoint))
+                .intercept(interceptors)
                 .userAgent(settings.userAgent())
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .build();
     }
 
-    private ManagedChannel overNetwork(Endpoint endpoint) {
+    private ManagedChannel overNetwork(Endpoint endpoint, List<ClientInterceptor> interceptors) {
         Timing timing = settings.timing();
         return NettyChannelBuilder.forAddress(
                         endpoint.host(), endpoint.port(), credentials(endpoint))
                 .directExecutor()
-                .intercept(interceptors(endpoint))
+                .intercept(interceptors)
                 .userAgent(settings.userAgent())
                 .maxInboundMessageSize(Integer.MAX_VALUE)
                 .keepAliveTime(timing.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
@@ -139,6 +140,9 @@ final class ChannelFactory implements AutoCloseable {
         @Override
         public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
                 MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
+            if (ReadProbe.isProbe(options)) {
+                return next.newCall(method, options);
+            }
             return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
                 @Override
                 public void start(Listener<RespT> listener, Metadata headers) {

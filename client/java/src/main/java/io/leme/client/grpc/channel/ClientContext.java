@@ -20,6 +20,7 @@ public final class ClientContext implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientContext.class);
 
     private final EndpointPool pool;
+    private final EndpointMonitor monitor;
     private final ClientExecutors executors;
     private final LongSupplier nanoTime;
     private final @Nullable UserAuthentication authentication;
@@ -39,6 +40,17 @@ public final class ClientContext implements AutoCloseable {
             executors.close();
             throw failure;
         }
+        this.monitor = new EndpointMonitor(pool.members(), nanoTime);
+        if (pool.members().size() > 1) {
+            Future<?> unused =
+                    executors
+                            .timer()
+                            .scheduleWithFixedDelay(
+                                    () -> runLogged(monitor::check),
+                                    EndpointMonitor.CHECK_INTERVAL_MILLIS,
+                                    EndpointMonitor.CHECK_INTERVAL_MILLIS,
+                                    TimeUnit.MILLISECONDS);
+        }
     }
 
     /// Whether a request that failed like this can succeed with a new token, which the next one
@@ -48,7 +60,7 @@ public final class ClientContext implements AutoCloseable {
         // A client has no token if authentication was off when it asked, as on a new follower.
         boolean refused =
                 failure.is(ErrorReason.INVALID_AUTH_TOKEN)
-                        || failure.text().equals("etcdserver: user name is empty");
+                        || failure.text().equals(UserAuthentication.NO_USER);
         if (user == null || !refused) {
             return false;
         }
@@ -58,6 +70,10 @@ public final class ClientContext implements AutoCloseable {
 
     public EndpointPool pool() {
         return pool;
+    }
+
+    EndpointMonitor monitor() {
+        return monitor;
     }
 
     /// Runs periodic tasks of the client itself. Its only thread must not be blocked.

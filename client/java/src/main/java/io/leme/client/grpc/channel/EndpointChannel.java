@@ -13,8 +13,10 @@ public final class EndpointChannel {
     private final Endpoint endpoint;
     private final boolean plaintext;
     private final ManagedChannel channel;
+    private final OpenCalls calls;
     private final LongSupplier nanoTime;
     private final AtomicLong lastReconnectNanos;
+    private volatile boolean avoided;
 
     /// @param index position in the [EndpointPool]
     EndpointChannel(
@@ -22,11 +24,13 @@ public final class EndpointChannel {
             Endpoint endpoint,
             boolean plaintext,
             ManagedChannel channel,
+            OpenCalls calls,
             LongSupplier nanoTime) {
         this.index = index;
         this.endpoint = endpoint;
         this.plaintext = plaintext;
         this.channel = channel;
+        this.calls = calls;
         this.nanoTime = nanoTime;
         this.lastReconnectNanos = new AtomicLong(nanoTime.getAsLong());
     }
@@ -45,6 +49,19 @@ public final class EndpointChannel {
 
     public ManagedChannel channel() {
         return channel;
+    }
+
+    public OpenCalls calls() {
+        return calls;
+    }
+
+    /// Whether the [EndpointMonitor] has found that other members do better.
+    boolean isAvoided() {
+        return avoided;
+    }
+
+    void setAvoided(boolean avoided) {
+        this.avoided = avoided;
     }
 
     /// False if the last attempt to connect failed.

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Channels to all endpoints, and the choice of the endpoint for the next request or stream.
 public final class EndpointPool implements AutoCloseable {
-    private static final Duration RECONNECT_ONE_INTERVAL = Duration.ofSeconds(1);
+    static final Duration RECONNECT_ONE_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RECONNECT_ALL_INTERVAL = Duration.ofMillis(100);
     private static final long CLOSE_SECONDS = 5;
 
@@ -35,12 +35,14 @@ public final class EndpointPool implements AutoCloseable {
         this.factory = new ChannelFactory(settings, timer, authentication);
         List<EndpointChannel> members = new ArrayList<>();
         for (Endpoint endpoint : settings.endpoints()) {
+            OpenCalls calls = new OpenCalls();
             members.add(
                     new EndpointChannel(
                             members.size(),
                             endpoint,
                             factory.isPlaintext(endpoint),
-                            factory.channel(endpoint),
+                            factory.channel(endpoint, calls),
+                            calls,
                             nanoTime));
         }
         this.members = List.copyOf(members);
@@ -67,7 +69,16 @@ public final class EndpointPool implements AutoCloseable {
                     case ROUND_ROBIN -> nextIndex.getAndIncrement();
                     case STICKY -> nextIndex.get();
                 };
-        return firstReachable(start);
+        EndpointChannel chosen = firstReachable(start);
+        int skipped = Math.floorMod(chosen.index() - start, members.size());
+        if (skipped > 0) {
+            // A sticky client does not go back, and the others share the skipped turns evenly.
+            switch (policy) {
+                case ROUND_ROBIN -> nextIndex.addAndGet(skipped);
+                case STICKY -> nextIndex.compareAndSet(start, chosen.index());
+            }
+        }
+        return chosen;
     }
 
     /// The endpoint for a retry after `failed`: another one, if there is one.
@@ -79,15 +90,27 @@ public final class EndpointPool implements AutoCloseable {
         return firstReachable(next);
     }
 
-    /// The first endpoint from `start` on, in turn, that looks reachable; if none does, the one at
-    /// `start`.
+    /// As [#after], but without an effect on where other calls go.
+    public EndpointChannel following(EndpointChannel member) {
+        return firstReachable(member.index() + 1);
+    }
+
+    /// The first endpoint from `start` on, in turn, that looks reachable, and an avoided one only
+    /// if there is no other. If none looks reachable, the one at `start`.
     private EndpointChannel firstReachable(int start) {
+        EndpointChannel avoided = null;
         for (int i = 0; i < members.size(); i++) {
             EndpointChannel member = members.get(Math.floorMod(start + i, members.size()));
-            if (member.looksReachable()) {
+            if (!member.looksReachable()) {
+                member.reconnect(RECONNECT_ONE_INTERVAL);
+            } else if (!member.isAvoided()) {
                 return member;
+            } else if (avoided == null) {
+                avoided = member;
             }
-            member.reconnect(RECONNECT_ONE_INTERVAL);
+        }
+        if (avoided != null) {
+            return avoided;
         }
         members.forEach(member -> member.reconnect(RECONNECT_ALL_INTERVAL));
         return members.get(Math.floorMod(start, members.size()));

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 public final class StoreExceptions {
     private static final String CLOSED = "closed by the caller";
 
+    /// A text after which etcd's Go client sends a write again.
+    private static final String TURNED_AWAY = "there is no connection available";
+
     /// Causes may form a cycle.
     private static final int MAX_CAUSES = 32;
 
@@ -43,6 +46,12 @@ public final class StoreExceptions {
         String hint = family == ErrorFamily.NOT_NOW ? tlsHint(status, endpoint) : "";
         return new StoreException(
                 family, code, text(status, description, endpoint) + hint, status.getCause());
+    }
+
+    /// Whether a sick member has refused a call without running it.
+    static boolean isTurnedAway(Status status) {
+        return status.getCode() == Status.Code.UNAVAILABLE
+                && TURNED_AWAY.equals(status.getDescription());
     }
 
     /// Converts the end of a stream, which is a failure even with the status OK.

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /// Sends unary requests, with retries within the request timeout.
 ///
 /// The rules are those of etcd's own client: reads are retried as long as members are unavailable,
-/// writes only while they have certainly not been sent.
+/// writes only while they have certainly not been sent, or were turned away.
 public final class UnaryCalls {
     private final ClientContext context;
     private final Duration requestTimeout;

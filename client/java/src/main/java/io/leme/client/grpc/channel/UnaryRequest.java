@@ -1,5 +1,6 @@
 package io.leme.client.grpc.channel;
 
+import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
@@ -120,7 +121,12 @@ final class UnaryRequest<ReqT, RespT, T> {
             call = new AuthoredCall<>(call, author);
         }
         current = call;
-        ClientCalls.asyncUnaryCall(call, message, new ResponseObserver(member, tracer));
+        ResponseObserver observer = new ResponseObserver(member, tracer);
+        if (oneMember || calls.context().pool().members().size() == 1) {
+            ClientCalls.asyncUnaryCall(call, message, observer);
+        } else {
+            member.calls().send(call, message, observer);
+        }
         cancelCallIfResultCancelled();
     }
 
@@ -133,6 +139,9 @@ final class UnaryRequest<ReqT, RespT, T> {
             return;
         }
         StoreException failure = StoreExceptions.of(status, kind, sent, member);
+        if (failure.code() == ErrorCode.UNAVAILABLE) {
+            calls.context().monitor().onUnavailable();
+        }
         if (calls.isClosed() && failure.family() == ErrorFamily.NOT_NOW) {
             fail(StoreExceptions.closed());
         } else if (!tokenRenewed && calls.context().renewsToken(failure)) {
@@ -236,7 +245,10 @@ final class UnaryRequest<ReqT, RespT, T> {
 
         @Override
         public void onError(Throwable thrown) {
-            onFailure(Status.fromThrowable(thrown), tracer.isSent());
+            Status status = Status.fromThrowable(thrown);
+            boolean abandoned = status.equals(OpenCalls.ABANDONED);
+            boolean sent = abandoned ? tracer.isQueued() : tracer.isSent();
+            onFailure(status, sent && !StoreExceptions.isTurnedAway(status));
         }
 
         @Override
@@ -255,6 +267,13 @@ final class UnaryRequest<ReqT, RespT, T> {
     /// can have acted on the call, because nothing else of it is sent before them.
     static final class SentHeadersTracer extends ClientStreamTracer.Factory {
         private volatile boolean sent;
+        private volatile boolean queued;
+
+        /// Whether a connection has taken the call. If that connection is congested and stays open,
+        /// it may still write the call after it was cancelled.
+        boolean isQueued() {
+            return queued;
+        }
 
         boolean isSent() {
             return sent;
@@ -264,6 +283,11 @@ final class UnaryRequest<ReqT, RespT, T> {
         public ClientStreamTracer newClientStreamTracer(
                 ClientStreamTracer.StreamInfo info, Metadata headers) {
             return new ClientStreamTracer() {
+                @Override
+                public void streamCreated(Attributes transport, Metadata sentHeaders) {
+                    queued = true;
+                }
+
                 @Override
                 public void outboundHeaders() {
                     sent = true;

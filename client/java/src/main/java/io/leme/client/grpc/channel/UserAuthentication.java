@@ -8,7 +8,6 @@ import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.client.config.UserPassword;
 import io.leme.wire.rpc.AuthGrpc;
@@ -22,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends a token of the user with each request and stream. The store gives one for the password,
 /// and takes it until it was unused for some minutes.
-final class UserAuthentication implements ClientInterceptor {
+final class UserAuthentication {
     static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    static final String NO_USER = "etcdserver: user name is empty";
     private static final String NOT_ENABLED = "etcdserver: authentication is not enabled";
 
     private final UserPassword user;
@@ -36,14 +36,20 @@ final class UserAuthentication implements ClientInterceptor {
         this.timeout = timeout;
     }
 
-    @Override
-    public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
-            MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
-        boolean authenticates =
-                method.getFullMethodName()
-                        .equals(AuthGrpc.getAuthenticateMethod().getFullMethodName());
-        return next.newCall(
-                method, authenticates ? options : options.withCallCredentials(new Token(next)));
+    /// The interceptor for one member. A login is among its `calls`, because the requests to all
+    /// members wait for it.
+    ClientInterceptor interceptor(OpenCalls calls) {
+        return new ClientInterceptor() {
+            @Override
+            public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
+                    MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
+                String login = AuthGrpc.getAuthenticateMethod().getFullMethodName();
+                if (method.getFullMethodName().equals(login) || ReadProbe.isProbe(options)) {
+                    return next.newCall(method, options);
+                }
+                return next.newCall(method, options.withCallCredentials(new Token(next, calls)));
+            }
+        };
     }
 
     /// The store has refused a token: the next request asks for another one. Requests that are
@@ -54,20 +60,20 @@ final class UserAuthentication implements ClientInterceptor {
         }
     }
 
-    private synchronized CompletableFuture<String> token(Channel channel) {
+    private synchronized CompletableFuture<String> token(Channel channel, OpenCalls calls) {
         CompletableFuture<String> known = token;
         if (known == null || known.isCompletedExceptionally()) {
             known = new CompletableFuture<>();
             token = known;
-            authenticate(channel, known);
+            authenticate(channel, calls, known);
         }
         return known;
     }
 
-    private void authenticate(Channel channel, CompletableFuture<String> result) {
+    private void authenticate(Channel channel, OpenCalls calls, CompletableFuture<String> result) {
         CallOptions options =
                 CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        ClientCalls.asyncUnaryCall(
+        calls.send(
                 channel.newCall(AuthGrpc.getAuthenticateMethod(), options),
                 AuthenticateRequest.newBuilder()
                         .setName(user.user())
@@ -97,16 +103,18 @@ final class UserAuthentication implements ClientInterceptor {
     /// The credentials of one call.
     private final class Token extends CallCredentials {
         private final Channel channel;
+        private final OpenCalls calls;
 
-        Token(Channel channel) {
+        Token(Channel channel, OpenCalls calls) {
             this.channel = channel;
+            this.calls = calls;
         }
 
         @Override
         public void applyRequestMetadata(
                 RequestInfo request, Executor executor, MetadataApplier applier) {
             var unused =
-                    token(channel)
+                    token(channel, calls)
                             .whenComplete((value, failure) -> {
                                 if (failure != null) {
                                     applier.fail(refusal(Status.fromThrowable(failure)));

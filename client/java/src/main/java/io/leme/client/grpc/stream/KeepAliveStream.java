@@ -8,6 +8,7 @@ import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.Backoff;
 import io.leme.client.grpc.channel.ClientContext;
 import io.leme.client.grpc.channel.EndpointChannel;
+import io.leme.client.grpc.channel.OpenCalls;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.lease.LeaseKeepAlive;
 import io.leme.client.lease.LeaseListener;
@@ -29,9 +30,14 @@ import org.slf4j.LoggerFactory;
 /// While there is such a lease there is a [KeepAliveCall], or a backoff before the next one, and a
 /// timer task checks every 250 ms which leases have to be renewed and which are lost. One lock
 /// guards all state.
+///
+/// A member forwards renewals to the leader on a path of its own, which can hang while reads pass.
+/// So if the call is silent for a second, one renewal is also sent to another member, on a trial
+/// call. The stream moves there if that member answers first.
 public final class KeepAliveStream implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeepAliveStream.class);
     private static final long CHECK_INTERVAL_MILLIS = 250;
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientContext context;
     private final Duration firstRenewalTimeout;
@@ -39,6 +45,7 @@ public final class KeepAliveStream implements AutoCloseable {
     private final StreamLock lock = new StreamLock();
     private final Map<Long, KeepAliveState> leases = new HashMap<>();
     private @Nullable KeepAliveCall current;
+    private @Nullable KeepAliveCall trial;
     private @Nullable Future<?> checks;
     private boolean reconnecting;
     private boolean closed;
@@ -104,6 +111,14 @@ public final class KeepAliveStream implements AutoCloseable {
 
     void onResponse(KeepAliveCall call, LeaseKeepAliveResponse response) {
         lock.runLocked(() -> {
+            call.onAnswered(context.now());
+            if (trial == call) {
+                cancelCalls();
+                leases.values().forEach(KeepAliveState::onBroken);
+                connect(call.member);
+            } else if (current == call) {
+                cancelTrial();
+            }
             KeepAliveState lease = leases.get(response.getID());
             if (current == call && lease != null) {
                 backoff.reset();
@@ -115,7 +130,7 @@ public final class KeepAliveStream implements AutoCloseable {
     void onClosed(KeepAliveCall call, StoreException failure, EndpointChannel member) {
         lock.runLocked(() -> {
             if (current == call) {
-                current = null;
+                cancelCalls();
                 reconnect(failure, member);
             }
         });
@@ -140,13 +155,30 @@ public final class KeepAliveStream implements AutoCloseable {
                 sendIfDue(lease);
             }
         }
+        tryAnotherMemberIfSilent(now);
+    }
+
+    /// Gives each of the other members a second, in turn.
+    private void tryAnotherMemberIfSilent(long now) {
+        KeepAliveCall call = current;
+        if (call == null || !call.isSilent(now) || (trial != null && !trial.isSilent(now))) {
+            return;
+        }
+        EndpointChannel other = context.pool().following((trial == null ? call : trial).member);
+        cancelTrial();
+        if (other != call.member) {
+            KeepAliveCall next = new KeepAliveCall(this, other);
+            trial = next;
+            next.start();
+            next.send(leases.keySet().iterator().next(), now);
+        }
     }
 
     private void sendIfDue(KeepAliveState lease) {
         long now = context.now();
         if (current != null && lease.isDue(now)) {
             lease.onSent(now);
-            current.send(lease.id());
+            current.send(lease.id(), now);
         }
     }
 
@@ -191,23 +223,39 @@ public final class KeepAliveStream implements AutoCloseable {
         if (!leases.isEmpty()) {
             return;
         }
-        KeepAliveCall call = current;
-        current = null;
-        if (call != null) {
-            call.cancel();
-        }
+        cancelCalls();
         if (checks != null) {
             checks.cancel(false);
             checks = null;
         }
     }
 
+    private void cancelCalls() {
+        cancelTrial();
+        KeepAliveCall call = current;
+        current = null;
+        if (call != null) {
+            call.cancel();
+        }
+    }
+
+    private void cancelTrial() {
+        KeepAliveCall call = trial;
+        trial = null;
+        if (call != null) {
+            call.cancel();
+        }
+    }
+
     /// One gRPC call of the keep-alive stream, to one member. The stream replaces it when it
     /// breaks, and ignores what it receives after that.
-    static final class KeepAliveCall extends ClientCall.Listener<LeaseKeepAliveResponse> {
+    static final class KeepAliveCall extends ClientCall.Listener<LeaseKeepAliveResponse>
+            implements OpenCalls.Movable {
         private final KeepAliveStream stream;
         private final EndpointChannel member;
         private final ClientCall<LeaseKeepAliveRequest, LeaseKeepAliveResponse> call;
+        private long unanswered;
+        private long silentSinceNanos;
 
         KeepAliveCall(KeepAliveStream stream, EndpointChannel member) {
             this.stream = stream;
@@ -218,16 +266,34 @@ public final class KeepAliveStream implements AutoCloseable {
         }
 
         void start() {
+            member.calls().add(this);
             call.start(this, RequireLeaderHeader.create());
             call.request(1);
         }
 
-        void send(long lease) {
+        void send(long lease, long now) {
+            if (unanswered++ == 0) {
+                silentSinceNanos = now;
+            }
             call.sendMessage(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
         }
 
+        void onAnswered(long now) {
+            unanswered--;
+            silentSinceNanos = now;
+        }
+
+        boolean isSilent(long now) {
+            return unanswered > 0 && now - silentSinceNanos >= SILENCE_NANOS;
+        }
+
         void cancel() {
-            call.cancel("no lease is kept alive", null);
+            call.cancel("the call is no longer used", null);
+        }
+
+        @Override
+        public void move() {
+            stream.onClosed(this, StoreExceptions.ofStreamEnd(OpenCalls.ABANDONED, member), member);
         }
 
         @Override
@@ -238,7 +304,7 @@ public final class KeepAliveStream implements AutoCloseable {
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-
+            member.calls().remove(this);
             stream.onClosed(this, StoreExceptions.ofStreamEnd(status, member), member);
         }
     }

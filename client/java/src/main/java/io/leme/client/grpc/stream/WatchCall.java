@@ -6,6 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.EndpointChannel;
+import io.leme.client.grpc.channel.OpenCalls;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.grpc.convert.WatchConverter;
 import io.leme.wire.rpc.WatchGrpc;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// It requests one response at a time, and only while no watcher is slow: gRPC's flow control holds
 /// the rest back at the server.
-final class WatchCall extends ClientCall.Listener<WatchResponse> {
+final class WatchCall extends ClientCall.Listener<WatchResponse> implements OpenCalls.Movable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchCall.class);
 
     private final WatchStream stream;
@@ -48,6 +49,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
     }
 
     void start() {
+        member.calls().add(this);
         call.start(this, RequireLeaderHeader.create());
     }
 
@@ -76,7 +78,17 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
     }
 
     void close() {
-        call.cancel("no watcher is left", null);
+        call.cancel("the call is no longer used", null);
+    }
+
+    @Override
+    public void move() {
+        stream.runLocked(() -> {
+            if (stream.isCurrent(this)) {
+                stream.onBroken(StoreExceptions.ofStreamEnd(OpenCalls.ABANDONED, member), member);
+                close();
+            }
+        });
     }
 
     @Override
@@ -101,7 +113,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-
+        member.calls().remove(this);
         stream.runLocked(() -> {
             if (stream.isCurrent(this)) {
                 stream.onBroken(StoreExceptions.ofStreamEnd(status, member), member);

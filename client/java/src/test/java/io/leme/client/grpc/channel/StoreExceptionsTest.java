@@ -18,7 +18,13 @@ import org.junit.jupiter.api.Test;
 final class StoreExceptionsTest {
     private final ManagedChannel channel = InProcessChannelBuilder.forName("nowhere").build();
     private final EndpointChannel member =
-            new EndpointChannel(0, Endpoint.parse("http://h:1"), true, channel, System::nanoTime);
+            new EndpointChannel(
+                    0,
+                    Endpoint.parse("http://h:1"),
+                    true,
+                    channel,
+                    new OpenCalls(),
+                    System::nanoTime);
 
     @AfterEach
     void close() {
