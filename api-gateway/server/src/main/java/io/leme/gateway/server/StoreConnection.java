@@ -1,14 +1,15 @@
 package io.leme.gateway.server;
 
 import io.leme.client.LemeClient;
-import io.leme.client.config.Endpoint;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.TlsMaterial;
+import io.leme.client.error.Await;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
+import io.leme.client.maintenance.Maintenance;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
@@ -16,6 +17,7 @@ import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// The client of the store, with checks whether the store can be used.
@@ -93,12 +95,25 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
     }
 
     /// Checks that at least one member answers. The client does not retry a request to a single
-    /// member, so an untrusted certificate is reported at once.
+    /// member, so an untrusted certificate is reported at once. All are asked together, so that a
+    /// silent one does not delay the start.
     private void requireMember() {
+        Maintenance members = client.maintenance();
+        var statuses = members.endpoints().stream().map(members::statusAsync).toList();
+        var answered = new CompletableFuture<Boolean>();
+        for (var status : statuses) {
+            var _ = status.thenRun(() -> answered.complete(true));
+        }
+        var _ =
+                CompletableFuture.allOf(statuses.toArray(CompletableFuture<?>[]::new))
+                        .whenComplete((_, _) -> answered.complete(false));
+        if (Await.answer(answered)) {
+            return;
+        }
         @Nullable StoreException failure = null;
-        for (Endpoint endpoint : client.maintenance().endpoints()) {
+        for (var status : statuses) {
             try {
-                client.maintenance().status(endpoint);
+                Await.answer(status);
                 return;
             } catch (StoreException e) {
                 if (failure == null || StoreRetry.isRetryable(e)) {
