@@ -8,8 +8,10 @@ import io.leme.common.process.StandardInput;
 import io.leme.common.process.StopSignals;
 import io.leme.common.process.SystemdNotifier;
 import io.leme.common.time.LocalZone;
+import io.leme.store.base.DamagedDataException;
 import io.leme.store.cli.BackgroundThreads;
 import io.leme.store.cli.LogSetup;
+import io.leme.store.cli.ProcessRestart;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.Release;
 import io.leme.store.config.StoreSettings;
@@ -62,7 +64,10 @@ public final class StoreMain {
                     yield 0;
                 }
                 case Request.Start start -> {
-                    start(start.settings(), resources);
+                    // The directory of --in-memory would not be found again.
+                    var halt =
+                            line.isOn("--in-memory") ? processHalt() : restartOnDamage(resources);
+                    start(start.settings(), resources, halt);
                     if (exitsWithInput) {
                         StandardInput.exitAtItsEnd();
                     }
@@ -81,7 +86,8 @@ public final class StoreMain {
         }
     }
 
-    private static void start(StoreSettings settings, Closer resources) throws IOException {
+    private static void start(StoreSettings settings, Closer resources, FatalErrorHandler halt)
+            throws IOException {
         LogSetup.apply(settings.member().telemetry());
         MemoryWatchdog.startInMember();
         BackgroundThreads.start();
@@ -89,7 +95,7 @@ public final class StoreMain {
         systemd.status("opening the data directory");
         settings.warnings().forEach(log()::warn);
         logStart(settings);
-        StoreServer server = StoreServer.start(settings, processHalt());
+        StoreServer server = StoreServer.start(settings, halt);
         resources.add("member", server);
         systemd.watch(server::stall);
         StopSignals.onExit("stop", () -> stop(resources));
@@ -116,6 +122,21 @@ public final class StoreMain {
         log().info("stopping");
         resources.close();
         log().info("stopped");
+    }
+
+    /// As [#processHalt], but damage restarts a member that is not stopping, because a start
+    /// repairs it.
+    private static FatalErrorHandler restartOnDamage(Closer resources) {
+        var restart = new ProcessRestart();
+        return (reason, cause) -> {
+            try {
+                if (DamagedDataException.in(cause).isPresent() && !resources.isClosed()) {
+                    restart.attempt();
+                }
+            } finally {
+                processHalt().halt(reason, cause);
+            }
+        };
     }
 
     /// Ends the process without shutdown hooks or an orderly close, because after a fatal error

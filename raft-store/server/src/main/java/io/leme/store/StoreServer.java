@@ -3,6 +3,7 @@ package io.leme.store;
 import io.leme.common.lifecycle.Closer;
 import io.leme.store.apply.Applier;
 import io.leme.store.auth.SimpleTokenProvider;
+import io.leme.store.base.DamagedDataException;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.PublishMember;
 import io.leme.store.config.ClusterSettings;
@@ -19,6 +20,8 @@ import io.leme.store.consensus.groupcommit.GroupCommitLimits;
 import io.leme.store.consensus.groupcommit.LeaderHistory;
 import io.leme.store.follow.Follower;
 import io.leme.store.ratis.RatisNode;
+import io.leme.store.ratis.config.RatisSettings;
+import io.leme.store.ratis.log.UnusableLogException;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.server.ApplyEventDispatcher;
@@ -37,6 +40,9 @@ import io.leme.store.server.StoreExecutors;
 import io.leme.store.server.metrics.OperationMetrics;
 import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
+import io.leme.store.server.repair.DamageJournal;
+import io.leme.store.server.repair.Scrubber;
+import io.leme.store.server.repair.SelfRepair;
 import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.service.cluster.RevisionClock;
 import io.leme.store.storage.BackendFactory;
@@ -52,11 +58,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -66,8 +76,10 @@ import org.slf4j.LoggerFactory;
 /// in reverse order.
 public final class StoreServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreServer.class);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final StoreSettings settings;
+    private final DamageJournal journal;
     private final Closer resources = new Closer();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
@@ -87,7 +99,8 @@ public final class StoreServer implements AutoCloseable {
     /// votes before that.
     private Optional<MemberDirectory> beforePeers = Optional.empty();
 
-    private StoreServer(StoreSettings settings) {
+    private StoreServer(StoreSettings settings, DamageJournal journal) {
+        this.journal = journal;
         this.settings = settings;
         this.tokens =
                 new SimpleTokenProvider(
@@ -102,19 +115,50 @@ public final class StoreServer implements AutoCloseable {
     /// @param halt called when the member must not continue
     /// @throws io.leme.store.config.InvalidSettingsException when the settings do not fit the data
     ///   directory or a port is taken
-    /// @throws IOException when the log cannot be opened, or the initial check finds corruption
+    /// @throws IOException when the log cannot be opened, damage cannot be repaired, or the initial
+    ///   check finds corruption
     public static StoreServer start(StoreSettings settings, FatalErrorHandler halt)
             throws IOException {
         StartCheck.run(settings);
-        StoreServer server = new StoreServer(ClusterBootstrap.resolve(settings));
+        StoreSettings resolved = ClusterBootstrap.resolve(settings);
+        var journal = new DamageJournal(resolved.member().dataDirectory(), InstantSource.system());
+        // Each attempt can find damage in one more part, which the next one repairs.
+        for (int findings = 0; ; findings++) {
+            try {
+                return attempt(resolved, journal, halt);
+            } catch (IOException failure) {
+                if (findings == DamagedDataException.Part.values().length
+                        || !journal.note(failure)) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    private static StoreServer attempt(
+            StoreSettings settings, DamageJournal journal, FatalErrorHandler halt)
+            throws IOException {
+        StoreServer server = new StoreServer(settings, journal);
         try {
-            server.open(halt);
+            server.open((reason, cause) -> {
+                try {
+                    var _ = journal.note(cause);
+                } finally {
+                    halt.halt(reason, cause);
+                }
+            });
             return server;
         } catch (UnknownFormatException later) {
             server.close();
             throw new InvalidSettingsException(
                     "--data-dir: %s: %s"
                             .formatted(settings.member().dataDirectory(), later.getMessage()));
+        } catch (UnusableLogException unusable) {
+            server.abort();
+            String wayOut =
+                    SelfRepair.wayOut(
+                            settings.member().id(), RatisSettingsFactory.otherMembers(settings));
+            throw new IOException(unusable.getMessage() + ". " + wayOut, unusable);
         } catch (StorageException failure) {
             server.abort();
             String cause = failure.getCause() == null ? "" : ": " + failure.getCause();
@@ -173,7 +217,12 @@ public final class StoreServer implements AutoCloseable {
 
     /// The data directory, and what follows the state that is in it.
     private record StateStage(
-            Path root, MemberDisks disks, Applier state, WatchHub hub, MemberLeases leases) {}
+            Path root,
+            MemberDisks disks,
+            RatisSettings raft,
+            Applier state,
+            WatchHub hub,
+            MemberLeases leases) {}
 
     /// The replicated log, and the way to propose commands to it.
     private record LogStage(RatisNode node, RevisionClock clock, GroupCommit proposals) {}
@@ -190,6 +239,7 @@ public final class StoreServer implements AutoCloseable {
         ServiceStage served = startServices(stored, log, halt);
         exportMetrics(stored, log, served.services);
         archive.ifPresent(it -> startArchive(it, stored, log));
+        startScrubber(stored.state, log.node, halt);
         ports.open(served.services, log.node, stored.state);
         publish(served.membership, log.proposals, log.node, served.upgrade);
         stalls = log.node::stall;
@@ -202,22 +252,67 @@ public final class StoreServer implements AutoCloseable {
         MemberDisks disks = MemberDisks.open(directory.path(), settings.member().walDirectory());
         ports.forgetEarlierListeners();
         resources.add("threads", threads);
+        RatisSettings raft = RatisSettingsFactory.of(settings, disks.log());
+        repair(raft, directory.state());
         RocksLatencyMetrics times = storeMetrics.disk();
         BackendFactory backends = path -> RocksBackend.open(path, times, Ticker.SYSTEM);
-        Applier state = resources.add("state", new Applier(directory.state(), backends, events));
+        Consumer<DamagedDataException> onDamage = damage -> halt.halt("reading the state", damage);
+        Applier state =
+                resources.add("state", new Applier(directory.state(), backends, events, onDamage));
         WatchHub hub = resources.add("watches", watches(state, halt));
         MemberLeases leases = new MemberLeases(state, settings.cluster().electionTimeout());
         events.join(hub, leases.clock(), leases::load);
         events.onFollowed(leases::followed);
         hub.start();
-        return new StateStage(directory.path(), disks, state, hub, leases);
+        return new StateStage(directory.path(), disks, raft, state, hub, leases);
+    }
+
+    private void repair(RatisSettings raft, Path state) throws IOException {
+        if (journal.hasFindings()) {
+            int maxRepairs = settings.member().maintenance().maxRepairs();
+            new SelfRepair(
+                            raft,
+                            RatisSettingsFactory.otherMembers(settings),
+                            state,
+                            journal,
+                            maxRepairs)
+                    .run();
+        }
+        int repairs = journal.repairs();
+        metrics.counter(
+                "leme_store_repairs_total", "Repairs of this data directory.", () -> repairs);
+    }
+
+    private void startScrubber(Applier state, RatisNode node, FatalErrorHandler halt) {
+        var scrubber =
+                new Scrubber(
+                        List.of(state::verify, node.verification()::run),
+                        settings.member().maintenance().scrubInterval(),
+                        damage ->
+                                Thread.ofPlatform()
+                                        .daemon(false)
+                                        .start(() -> stopFor(damage, halt)));
+        resources.add("scrubber", scrubber).start(metrics);
+    }
+
+    /// Stops in order before it halts, because that saves the state, which then has all that a
+    /// damaged log has lost.
+    private void stopFor(DamagedDataException damage, FatalErrorHandler halt) {
+        try {
+            CompletableFuture.runAsync(this::close, Thread.ofPlatform()::start)
+                    .completeOnTimeout(null, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
+        } finally {
+            halt.halt("checking the files", damage);
+        }
     }
 
     private LogStage openLog(StateStage stored, FatalErrorHandler halt) throws IOException {
         Applier state = stored.state;
-        var raft = RatisSettingsFactory.of(settings, stored.disks.log());
+
         var retention = RatisSettingsFactory.retention(settings);
-        RatisNode node = RatisNode.open(raft, state, halt, retention, Ticker.SYSTEM, Ticker.SYSTEM);
+        RatisNode node =
+                RatisNode.open(stored.raft, state, halt, retention, Ticker.SYSTEM, Ticker.SYSTEM);
         resources.add("log", node);
         beforePeers = Optional.empty();
         var clock =

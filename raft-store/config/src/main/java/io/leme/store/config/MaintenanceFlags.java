@@ -39,7 +39,9 @@ record MaintenanceFlags(FlagValues values) {
                 compaction(),
                 values.isOn("--auto-disarm"),
                 format > 0 ? format : Integer.MAX_VALUE,
-                hashChecks());
+                hashChecks(),
+                values.duration("--scrub-interval"),
+                values.natural("--max-repairs"));
     }
 
     private HashChecks hashChecks() {

@@ -142,13 +142,16 @@ public record MemberSettings(
 
     /// Limits for the state. `quotaBytes` is negative without a quota; with `autoDisarm` the
     /// NOSPACE alarm is disarmed when there is space again. `maxFormat` is the highest format of
-    /// the state that the member agrees to.
+    /// the state that the member agrees to. `scrubInterval` and `maxRepairs`, which are those of a
+    /// day, are zero if they are switched off.
     public record Maintenance(
             long quotaBytes,
             AutoCompaction compaction,
             boolean autoDisarm,
             int maxFormat,
-            HashChecks hashChecks) {}
+            HashChecks hashChecks,
+            Duration scrubInterval,
+            int maxRepairs) {}
 
     /// How often the leader compares the keys of all members: at the current revision, and at that
     /// of the last compaction. Empty is never.

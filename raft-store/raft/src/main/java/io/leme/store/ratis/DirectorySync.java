@@ -1,7 +1,9 @@
 package io.leme.store.ratis;
 
 import io.leme.store.ratis.config.RatisSettings;
+import io.leme.store.ratis.log.AppliedMarker;
 import io.leme.store.ratis.log.Directories;
+import io.leme.store.ratis.log.MetadataFile;
 import io.leme.store.ratis.log.PurgedFiles;
 import io.leme.store.ratis.log.TruncationMarker;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.server.impl.MetadataListener;
 import org.apache.ratis.server.raftlog.segmented.LogTasks;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.SynchronizedStorage;
 import org.apache.ratis.util.UncheckedAutoCloseable;
 import org.apache.ratis.util.function.CheckedRunnable;
@@ -28,12 +31,14 @@ final class DirectorySync implements LogTasks.Steps {
     private final Path segments;
     private final boolean fsync;
     private final TruncationMarker truncation;
+    private final AppliedMarker marker;
     private final Supervisor supervisor;
 
     /// The first entry that each queued truncation removes. Bounded by the queue to the disk.
     private final Queue<Long> truncations = new ConcurrentLinkedQueue<>();
 
-    DirectorySync(RatisSettings settings, Supervisor supervisor) {
+    DirectorySync(RatisSettings settings, AppliedMarker marker, Supervisor supervisor) {
+        this.marker = marker;
         this.root = settings.directory();
         this.segments = settings.segments();
         this.fsync = settings.fsync();
@@ -44,25 +49,21 @@ final class DirectorySync implements LogTasks.Steps {
     /// Called at each start, before the member answers anything. Ratis may just have created the
     /// directories, and a process that was killed may have left a rename that is not synced.
     void opened(RaftStorage storage) {
-        MetadataListener.install(
-                storage,
-                () -> sync("saving the term and the vote"),
-                failure -> supervisor.fail("saving the term and the vote", failure));
+        run("opening the log", () -> MetadataListener.install(storage, this::saveVote));
         for (Path each = segments; each != null && each.startsWith(root); each = each.getParent()) {
             sync("opening the log", each);
         }
     }
 
+    private void saveVote(RaftStorageMetadata vote) {
+        run("saving the term and the vote", () -> MetadataFile.writeVote(segments, vote));
+        sync("saving the term and the vote");
+    }
+
     /// Called when Ratis has written a configuration to its file, which is all that is left of its
     /// entry after a purge. Ratis only logs a failure to write it.
     void configurationWritten(RaftStorage storage) {
-        run(
-                "saving the members",
-                () -> {
-                    if (((SynchronizedStorage) storage).hasFailed()) {
-                        throw new IOException("cannot write the configuration in " + segments);
-                    }
-                });
+        run("saving the members", ((SynchronizedStorage) storage)::requireSaved);
         sync("saving the members");
     }
 
@@ -94,6 +95,7 @@ final class DirectorySync implements LogTasks.Steps {
 
     @Override
     public UncheckedAutoCloseable truncating() {
+        supervisor.run("truncating the log", marker::forgetSynced);
         run("truncating the log", truncation::set);
         return () -> run("truncating the log", () -> truncation.clearAfter(truncations.remove()));
     }

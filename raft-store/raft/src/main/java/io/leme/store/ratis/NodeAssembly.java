@@ -17,6 +17,7 @@ import io.leme.store.ratis.append.NetworkDelay;
 import io.leme.store.ratis.append.RatisLog;
 import io.leme.store.ratis.checkpoint.CheckpointFetch;
 import io.leme.store.ratis.checkpoint.CheckpointSender;
+import io.leme.store.ratis.checkpoint.RepairSource;
 import io.leme.store.ratis.config.RatisProperties;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Retention;
@@ -33,6 +34,7 @@ import io.leme.store.ratis.log.AppliedMarker;
 import io.leme.store.ratis.log.HistoryMarker;
 import io.leme.store.ratis.log.LogInspection;
 import io.leme.store.ratis.log.LogTail;
+import io.leme.store.ratis.log.LogVerification;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerService;
 import io.leme.store.ratis.peer.PeerTraffic;
@@ -93,6 +95,7 @@ final class NodeAssembly {
     private final LeadershipConfirmation confirmation;
     private final FollowerObserver observer;
     private final AppliedIndex applied;
+    private final AppliedMarker marker;
     private final CheckpointFetch checkpoints;
     private final CheckpointSender copies;
     private final LeadershipHandover handover;
@@ -125,12 +128,13 @@ final class NodeAssembly {
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
         observer = newObserver(traffic, electionTimeout);
         applied = new AppliedIndex(state.applied(), threads.completions());
-        replay = new StartupReplay(AppliedMarker.open(settings.directory()), threads.completions());
+        marker = AppliedMarker.open(settings.directory());
+        replay = new StartupReplay(marker, threads.completions());
         var supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
-        var directory = new DirectorySync(settings, supervisor);
-        Path home = settings.directory();
-        checkpoints = new CheckpointFetch(channels, sibling(home, "incoming"), ticker);
-        copies = new CheckpointSender(state, sibling(home, "outgoing"), threads.slow(), ticker);
+        var directory = new DirectorySync(settings, marker, supervisor);
+
+        checkpoints = new CheckpointFetch(channels, settings.incoming(), ticker);
+        copies = new CheckpointSender(state, settings.outgoing(), threads.slow(), ticker);
         service.serveCheckpoints(copies);
         bridge = newBridge(state, supervisor, directory, retention);
         server =
@@ -161,6 +165,16 @@ final class NodeAssembly {
         readIndex = newReadIndex();
         log = newLog();
         quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
+    }
+
+    LogVerification newVerification() {
+        return new LogVerification(
+                settings.segments(),
+                () -> {
+                    long first = server.division().getRaftLog().getStartIndex();
+                    return first < 0 ? Long.MAX_VALUE : Math.max(first, bridge.replacedIndex() + 1);
+                },
+                applied::index);
     }
 
     RatisCommittedLog committedLog() {
@@ -252,9 +266,10 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.start(observer, clock, timeout, voter, ticker);
+        server.start(observer, clock, timeout, voter, marker, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
+        service.serve(RepairSource.KIND, _ -> RepairSource.answer(readIndex, server.division()));
         every(tickLength(), threads.ticks(), this::checkLeadership);
         every(tickLength(), threads.timer(), this::checkCallers);
     }
@@ -317,10 +332,6 @@ final class NodeAssembly {
                         period.toMillis(),
                         period.toMillis(),
                         TimeUnit.MILLISECONDS);
-    }
-
-    private static Path sibling(Path directory, String suffix) {
-        return directory.resolveSibling(directory.getFileName() + "." + suffix);
     }
 
     private final class LogEvents implements StateMachineBridge.Events {

@@ -17,6 +17,7 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.LogDirectoryOwner;
 import io.leme.store.ratis.log.LogInspection;
+import io.leme.store.ratis.log.LogVerification;
 import io.leme.store.ratis.peer.PeerTraffic;
 import java.io.IOException;
 import java.time.Duration;
@@ -57,7 +58,7 @@ public final class RatisNode implements AutoCloseable {
             throws IOException {
         RatisInternals.check();
         LogDirectoryOwner.claim(settings, state.applied());
-        new LogInspection(settings.segments(), state.durable()).run();
+        new LogInspection(settings, state.durable()).run();
         RaftThreads threads =
                 RaftThreads.start(
                         Long.toHexString(settings.self()),
@@ -126,6 +127,11 @@ public final class RatisNode implements AutoCloseable {
     /// A new reader of the entries that this member has applied.
     public CommittedLog committedLog() {
         return assembly.committedLog();
+    }
+
+    /// A new checker of the files of this log.
+    public LogVerification verification() {
+        return assembly.newVerification();
     }
 
     public LogSpace space() {

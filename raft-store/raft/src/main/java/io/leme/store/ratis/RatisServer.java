@@ -11,6 +11,7 @@ import io.leme.store.ratis.leadership.ElectionTimeout;
 import io.leme.store.ratis.leadership.FollowerObserver;
 import io.leme.store.ratis.leadership.ObservedRpcType;
 import io.leme.store.ratis.leadership.RaftClock;
+import io.leme.store.ratis.log.AppliedMarker;
 import io.leme.store.ratis.log.FormerMembers;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerPort;
@@ -132,6 +133,7 @@ final class RatisServer implements AutoCloseable {
             RaftClock clock,
             ElectionTimeout timeout,
             Voter voter,
+            AppliedMarker marker,
             Ticker ticker)
             throws IOException {
         try {
@@ -148,7 +150,7 @@ final class RatisServer implements AutoCloseable {
             server.start();
             started = true;
             ApplyThread.waitWith(division, new StickySignal("apply", ticker));
-            FlushListener.install(division, () -> observer.flushed(division));
+            FlushListener.install(division, marker::synced, () -> observer.flushed(division));
             LogWorkerShutdown.install(division);
             port.open();
         } catch (UncheckedIOException e) {

@@ -7,6 +7,7 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Timing;
 import io.leme.store.ratis.config.RatisSettingsFixture;
+import io.leme.store.ratis.log.AppliedMarker;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class DirectorySyncTest {
                                 Optional.empty())
                         .settings();
         var supervisor = new Supervisor("test", (reason, cause) -> halts.add(reason));
-        sync = new DirectorySync(settings, supervisor);
+        sync = new DirectorySync(settings, AppliedMarker.open(settings.directory()), supervisor);
         segments = settings.segments();
     }
 

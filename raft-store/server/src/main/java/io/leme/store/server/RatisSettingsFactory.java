@@ -15,6 +15,7 @@ import io.leme.store.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettings.Timing;
+import io.leme.store.service.cluster.KnownCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -88,6 +89,22 @@ public final class RatisSettingsFactory {
                 settings.member().archive().isPresent()
                         ? StoreBudget.ofHeap().unarchivedEntries()
                         : 0);
+    }
+
+    /// Each address at which another member may be found without the state and the log.
+    public static List<Member> otherMembers(StoreSettings settings) {
+        List<Member> all = new ArrayList<>();
+        KnownCluster.savedPeerUrls(settings.member().dataDirectory())
+                .forEach((id, urls) ->
+                        urls.stream()
+                                .map(URI::create)
+                                .forEach(url ->
+                                        all.add(new Member(id, address(url), isSecure(url)))));
+        settings.cluster().members().forEach(member -> all.add(member(member)));
+        return all.stream()
+                .filter(member -> member.id() != settings.member().id())
+                .distinct()
+                .toList();
     }
 
     private static Member member(MemberAddress member) {

@@ -119,6 +119,14 @@ final class InProcessMember implements AutoCloseable {
         return cluster().memberList(MemberListRequest.getDefaultInstance()).getMembersList();
     }
 
+    /// Waits for a halt, and stops the member.
+    void awaitHalt() {
+        Eventually.eventually(Duration.ofMinutes(2), name + " halts", () -> !halts.isEmpty());
+        server.close();
+        halts.clear();
+        stop();
+    }
+
     /// Stops the member, if it runs.
     void stop() {
         if (server != null) {

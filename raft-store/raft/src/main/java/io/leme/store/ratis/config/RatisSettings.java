@@ -59,6 +59,16 @@ public record RatisSettings(
         return directory.resolve(PeerIds.group(cluster).getUuid().toString()).resolve("current");
     }
 
+    /// The directory of a checkpoint that is being fetched.
+    public Path incoming() {
+        return directory.resolveSibling(directory.getFileName() + ".incoming");
+    }
+
+    /// The directory of the checkpoints that are being sent.
+    public Path outgoing() {
+        return directory.resolveSibling(directory.getFileName() + ".outgoing");
+    }
+
     /// The sockets of the peer port.
     ///
     /// @param addresses empty for a member that no other can reach

@@ -7,7 +7,9 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.leme.store.consensus.LogPosition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
@@ -24,13 +26,20 @@ import org.slf4j.LoggerFactory;
 /// index and a CRC-32C of both. An old or a damaged marker is harmless: "this entry is committed"
 /// stays true, and without a marker the member waits for a leader to say so.
 ///
+/// The file also has the index of the last entry that was synced, and the complement of that index.
+/// With it [LogInspection] tells damage from a torn write, and notices a log that was cut short. It
+/// may be too low after a power loss, but never too high.
+///
 /// Tests: `AppliedMarkerTest`, `ReplicationTest`.
 public final class AppliedMarker {
     private static final Logger LOG = LoggerFactory.getLogger(AppliedMarker.class);
 
     private static final int INDEX_AT = Long.BYTES;
     private static final int CHECKSUM_AT = 2 * Long.BYTES;
-    private static final int BYTES = CHECKSUM_AT + Integer.BYTES;
+    private static final int SYNCED_AT = 3 * Long.BYTES;
+    private static final int COMPLEMENT_AT = 4 * Long.BYTES;
+    private static final int BYTES = 5 * Long.BYTES;
+    private static final String FILE = "applied";
 
     private final ByteBuffer file;
     private final ByteBuffer checked = ByteBuffer.allocate(CHECKSUM_AT);
@@ -48,17 +57,47 @@ public final class AppliedMarker {
     ///
     /// @param directory that of the whole log
     public static AppliedMarker open(Path directory) {
-        Path path = directory.resolve("applied");
+        Path path = directory.resolve(FILE);
         try (FileChannel channel = FileChannel.open(path, CREATE, READ, WRITE)) {
             // Written, because a hole in a mapped file may find no space later.
-            if (channel.size() < BYTES) {
-                channel.write(ByteBuffer.allocate(BYTES), 0);
+            long size = channel.size();
+            if (size < BYTES) {
+                channel.write(ByteBuffer.allocate(BYTES - (int) size), size);
             }
             return new AppliedMarker(channel.map(FileChannel.MapMode.READ_WRITE, 0, BYTES));
         } catch (IOException failure) {
             LOG.warn("cannot keep the last applied entry in {}: {}", path, failure.toString());
-            return new AppliedMarker(ByteBuffer.allocate(BYTES));
+            return inMemory();
         }
+    }
+
+    static AppliedMarker inMemory() {
+        return new AppliedMarker(ByteBuffer.allocate(BYTES));
+    }
+
+    /// For a member that gives up its entries.
+    static void delete(Path directory) throws IOException {
+        Files.deleteIfExists(directory.resolve(FILE));
+        Directories.sync(directory);
+    }
+
+    /// Called by the thread that writes the log, after a sync and before it is acknowledged.
+    public void synced(long index) {
+        file.putLong(SYNCED_AT, index).putLong(COMPLEMENT_AT, ~index);
+    }
+
+    /// Called before the end of the log is removed. Returns when that is known on disk.
+    public void forgetSynced() {
+        synced(-1);
+        if (file instanceof MappedByteBuffer mapped) {
+            mapped.force();
+        }
+    }
+
+    /// The last entry that the log or the state must have; -1 if none is known.
+    long lastOnDisk() {
+        long synced = file.getLong(SYNCED_AT);
+        return Math.max(position().index(), file.getLong(COMPLEMENT_AT) == ~synced ? synced : -1);
     }
 
     /// The last entry that was applied, in this process or before; [LogPosition#NONE] if unknown.

@@ -77,6 +77,12 @@ public final class HistoryMarker {
         Directories.sync(directory);
     }
 
+    /// Marks a member that does not run, before it gives up entries.
+    static void markLost(Path directory) throws IOException {
+        Files.write(directory.resolve(LOST), new byte[0]);
+        Directories.sync(directory);
+    }
+
     public History history() {
         return history;
     }

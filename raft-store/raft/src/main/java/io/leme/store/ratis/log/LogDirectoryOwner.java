@@ -1,12 +1,13 @@
 package io.leme.store.ratis.log;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.config.RatisSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /// The owner of a log directory, in a text file inside it, so that a member never opens the log of
 /// another one.
@@ -28,7 +29,7 @@ public final class LogDirectoryOwner {
         Path file = directory.resolve(FILE);
         String found;
         try {
-            found = Files.readString(file).strip();
+            found = new String(Files.readAllBytes(file), UTF_8).strip();
         } catch (NoSuchFileException e) {
             if (applied.index() >= 0) {
                 throw new UnusableLogException(
@@ -36,10 +37,7 @@ public final class LogDirectoryOwner {
                                 .formatted(applied.index(), directory));
             }
             Files.createDirectories(directory);
-            Path draft = directory.resolve(FILE + ".new");
-            Files.writeString(draft, expected + System.lineSeparator());
-            Directories.sync(draft);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            Directories.replace(file, (expected + System.lineSeparator()).getBytes(UTF_8));
             Directories.sync(directory);
             Directories.sync(directory.resolve(".."));
             return;

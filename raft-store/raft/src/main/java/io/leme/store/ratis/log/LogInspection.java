@@ -1,5 +1,6 @@
 package io.leme.store.ratis.log;
 
+import io.leme.store.base.DamagedDataException.Part;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.config.RatisSettings;
 import java.io.IOException;
@@ -17,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /// - A power loss during a write leaves a torn record, perhaps with others behind it. None of them
 ///   was acknowledged, so they are cut off (etcd: `wal.Repair`). Ratis 3.3.0 would refuse to start:
 ///   it fills files with zeros in advance, and takes a torn record before zeros for corruption.
-/// - Other damaged records may have been acknowledged, perhaps by this member alone: it doesn't
-///   start.
+/// - Other damaged records may have been acknowledged, and so may all that [AppliedMarker] knows to
+///   have been on disk, however they look. Such a log needs a [LogRepair].
 /// - A log that ends before the state, or has another term at the state's last entry, is deleted:
 ///   the state came from another member, or was on disk before the log's last entries. Ratis would
 ///   continue after the state, but in the log's last segment, which allows no gap.
@@ -29,17 +30,26 @@ import org.slf4j.LoggerFactory;
 public final class LogInspection {
     private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
 
-    private static final String ADVICE =
-            "remove this member from the cluster and add it again with an empty directory";
-
     private final Path directory;
     private final LogPosition durable;
+    private final AppliedMarker marker;
     private boolean contradictsState;
 
-    /// @param directory with Ratis' segments; need not exist
     /// @param durable last entry that the state contains without the log: the log must begin at or
     ///   before the next one, and no entry up to this one is ever cut off
-    public LogInspection(Path directory, LogPosition durable) {
+    public LogInspection(RatisSettings settings, LogPosition durable) {
+        // Without syncs, the marker can reach the disk before the entries.
+        this(
+                settings.segments(),
+                durable,
+                settings.fsync()
+                        ? AppliedMarker.open(settings.directory())
+                        : AppliedMarker.inMemory());
+    }
+
+    /// @param directory with Ratis' segments; need not exist
+    LogInspection(Path directory, LogPosition durable, AppliedMarker marker) {
+        this.marker = marker;
         this.directory = directory;
         this.durable = durable;
     }
@@ -55,24 +65,39 @@ public final class LogInspection {
 
     /// @throws UnusableLogException when this member must not start with this log
     public void run() throws IOException {
+        if (marker.lastOnDisk() >= 0 || !Segment.in(directory).isEmpty()) {
+            MetadataFile.TERM_AND_VOTE.requireIn(directory);
+        }
+        for (MetadataFile file : MetadataFile.values()) {
+            file.refresh(directory);
+        }
         new TruncationMarker(directory).recover();
         long next = -1;
         List<Segment> segments = withoutPurged(Segment.in(directory));
         for (Segment segment : segments) {
             if (next < 0 && segment.first() > durable.index() + 1) {
                 throw new UnusableLogException(
+                        Part.STATE,
                         "the log in %s begins with entry %d, but the state ends with entry %d"
                                 .formatted(directory, segment.first(), durable.index()));
             }
             if (next >= 0 && segment.first() != next) {
                 throw new UnusableLogException(
+                        Part.LOG,
                         "the log in %s misses the entries %d to %d"
                                 .formatted(directory, next, segment.first() - 1));
             }
             next = 1 + (segment.last().isPresent() ? closed(segment) : open(segment));
         }
+        if (marker.lastOnDisk() > Math.max(next - 1, durable.index())) {
+            throw new UnusableLogException(
+                    Part.LOG,
+                    "the log in %s lacks entry %d, which was on disk"
+                            .formatted(directory, marker.lastOnDisk()));
+        }
         if (!segments.isEmpty() && (next <= durable.index() || contradictsState)) {
             LOG.info("deleting the log, which the state supersedes; last entry {}", next - 1);
+            marker.forgetSynced();
             // The last one first: after a crash the rest still begins where the log did, and is
             // deleted at the next start.
             for (Segment segment : segments.reversed()) {
@@ -113,13 +138,9 @@ public final class LogInspection {
         long last = segment.last().orElseThrow();
         if (scan.damaged() || scan.lastIndex() != last) {
             throw new UnusableLogException(
-                    "%s is damaged at byte %d: intact up to entry %d of %d; %s"
-                            .formatted(
-                                    segment.file(),
-                                    scan.intactBytes(),
-                                    scan.lastIndex(),
-                                    last,
-                                    ADVICE));
+                    Part.LOG,
+                    "%s is damaged at byte %d: intact up to entry %d of %d"
+                            .formatted(segment.file(), scan.intactBytes(), scan.lastIndex(), last));
         }
         return last;
     }
@@ -131,21 +152,16 @@ public final class LogInspection {
         if (!scan.damaged()) {
             return scan.lastIndex();
         }
-        if (scan.moreFollows()) {
-            throw new UnusableLogException(
-                    "%s is damaged at byte %d, after entry %d and before others; %s"
-                            .formatted(
-                                    segment.file(), scan.intactBytes(), scan.lastIndex(), ADVICE));
+        String damage =
+                "%s is damaged at byte %d, after entry %d"
+                        .formatted(segment.file(), scan.intactBytes(), scan.lastIndex());
+        if (!scan.torn()) {
+            throw new UnusableLogException(Part.LOG, damage + ", and not by a torn write");
         }
-        if (scan.lastIndex() < durable.index()) {
+        long onDisk = Math.max(durable.index(), marker.lastOnDisk());
+        if (scan.lastIndex() < onDisk) {
             throw new UnusableLogException(
-                    "%s is damaged at byte %d, after entry %d, though entry %d was on disk; %s"
-                            .formatted(
-                                    segment.file(),
-                                    scan.intactBytes(),
-                                    scan.lastIndex(),
-                                    durable.index(),
-                                    ADVICE));
+                    Part.LOG, damage + ", though entry " + onDisk + " was on disk");
         }
         cut(segment.file(), scan.intactBytes());
         LOG.warn(

@@ -101,7 +101,7 @@ public final class LogReader {
         if (!scan.damaged() && scan.lastIndex() == segment.last().orElse(scan.lastIndex())) {
             return false;
         }
-        if (segment.last().isEmpty() && segment.equals(segments.getLast()) && !scan.moreFollows()) {
+        if (segment.last().isEmpty() && segment.equals(segments.getLast()) && scan.torn()) {
             return true;
         }
         throw new UnusableLogException(

@@ -8,7 +8,6 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -20,10 +19,7 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.impl.RatisInternals;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.server.storage.RaftStorage.StartupOption;
-import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
-import org.apache.ratis.server.storage.StorageImplUtils;
 import org.apache.ratis.util.SizeInBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +29,6 @@ import org.slf4j.LoggerFactory;
 /// after a crash.
 public final class LogReset {
     private static final Logger LOG = LoggerFactory.getLogger(LogReset.class);
-    private static final String CONFIGURATION = "raft-meta.conf";
 
     private final RatisSettings settings;
 
@@ -47,7 +42,7 @@ public final class LogReset {
     public void inspect(ReplicatedState state) throws IOException {
         RatisInternals.check();
         LogDirectoryOwner.claim(settings, state.applied());
-        new LogInspection(settings.segments(), state.durable()).run();
+        new LogInspection(settings, state.durable()).run();
     }
 
     /// Applies all entries, also those that this member does not know to be committed: the leader
@@ -70,11 +65,9 @@ public final class LogReset {
             }
         }
         LogPosition last = state.flush();
-        try (RaftStorageImpl storage = storage()) {
-            long term = Math.max(last.term(), storage.getMetadataFile().getMetadata().getTerm());
-            // Never entry 0, with which a new member would not have to fetch the state.
-            return new LogPosition(Generations.next(term), Math.max(1, last.index() + 1));
-        }
+        long term = Math.max(last.term(), MetadataFile.readTerm(settings.segments()));
+        // Never entry 0, with which a new member would not have to fetch the state.
+        return new LogPosition(Generations.next(term), Math.max(1, last.index() + 1));
     }
 
     /// Deletes the entries, and leaves this member as the only one of Raft's configuration.
@@ -85,19 +78,14 @@ public final class LogReset {
     public void restartAfter(LogPosition entry, Address self, Set<Long> former) throws IOException {
         FormerMembers.write(settings.directory(), former);
         HistoryMarker.delete(settings.directory());
-        try (RaftStorageImpl storage = storage()) {
-            storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(entry.term(), null));
-        }
-        // Ratis' own method for this file hides failures.
-        Path draft = settings.segments().resolve(CONFIGURATION + ".new");
-        Files.write(draft, configuration(entry, self).toByteArray());
-        Directories.sync(draft);
-        Files.move(draft, draft.resolveSibling(CONFIGURATION), StandardCopyOption.ATOMIC_MOVE);
+        Path segments = Files.createDirectories(settings.segments());
+        MetadataFile.writeVote(segments, RaftStorageMetadata.valueOf(entry.term(), null));
+        MetadataFile.CONFIGURATION.write(segments, configuration(entry, self).toByteArray());
         for (Path directory :
                 List.of(settings.segments(), groupDirectory(), settings.directory())) {
             Directories.sync(directory);
         }
-        new LogInspection(settings.segments(), entry).run();
+        new LogInspection(settings, entry).run();
     }
 
     private static void apply(LogEntryProto entry, ReplicatedState state) {
@@ -130,18 +118,6 @@ public final class LogReset {
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
                 .toList();
-    }
-
-    /// Opens Ratis' files of term and vote, and creates them for a member that has never run.
-    private RaftStorageImpl storage() throws IOException {
-        RaftStorageImpl storage =
-                StorageImplUtils.newRaftStorage(
-                        groupDirectory().toFile(),
-                        SizeInBytes.ZERO,
-                        StartupOption.RECOVER,
-                        CorruptionPolicy.EXCEPTION);
-        storage.initialize();
-        return storage;
     }
 
     private Path groupDirectory() {

@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /// The result of reading a segment file of Ratis 3.3.
@@ -23,19 +24,12 @@ import java.util.function.Consumer;
 ///   ones
 /// @param intactBytes length of the intact part
 /// @param damaged whether something other than zeros follows
-/// @param moreFollows whether an intact record with a higher index follows the damage. Always false
-///   after a torn write: of several records that are written together any may reach the disk, and
-///   none of them was acknowledged.
+/// @param torn whether the damage looks like an interrupted write. Intact records may follow it,
+///   because of several that are written together any may reach the disk.
 record SegmentScan(
-        long lastIndex, long termOfWanted, long intactBytes, boolean damaged, boolean moreFollows) {
+        long lastIndex, long termOfWanted, long intactBytes, boolean damaged, boolean torn) {
     private static final byte[] HEADER = "RaftLog1".getBytes(US_ASCII);
     private static final int SECTOR_BYTES = 512;
-
-    /// Fewer zeros at the end of a sector may be data.
-    private static final int MIN_ZEROS = 8;
-
-    /// More entries than a segment can hold: a higher index means that the bytes are no record.
-    private static final long MAX_ENTRIES = 1 << 24;
 
     /// @param firstIndex first index of the segment
     /// @param wanted index of an entry whose term is asked for
@@ -57,6 +51,21 @@ record SegmentScan(
             throws IOException {
         requireSegmentSize(file, Files.size(file));
         return scan(ByteBuffer.wrap(Files.readAllBytes(file)), firstIndex, -1, entries);
+    }
+
+    /// The index of the record with which a file ends, whatever damage is before it. Empty if that
+    /// record is not intact.
+    static OptionalLong finalIndex(Path file) throws IOException {
+        requireSegmentSize(file, Files.size(file));
+        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
+        for (int at = HEADER.length; at < bytes.limit(); ) {
+            Optional<LogRecord> found = LogRecord.at(bytes, at);
+            at = found.map(LogRecord::end).orElse(at + 1);
+            if (found.isPresent() && isZero(bytes, at, bytes.limit())) {
+                return OptionalLong.of(found.get().index());
+            }
+        }
+        return OptionalLong.empty();
     }
 
     private static void requireSegmentSize(Path file, long size) throws UnusableLogException {
@@ -83,20 +92,20 @@ record SegmentScan(
             }
         }
         boolean damaged = !isZero(bytes, at, bytes.limit());
-        boolean moreFollows = damaged && !isTorn(bytes, at) && recordAfter(bytes, at, last);
-        return new SegmentScan(last, termOfWanted, at, damaged, moreFollows);
+        return new SegmentScan(last, termOfWanted, at, damaged, damaged && isTorn(bytes, at));
     }
 
-    /// Whether the record at `at` was only partly written (etcd: `isTornEntry`): disks write whole
-    /// sectors, and a sector that was not written still has the zeros of the allocation.
+    /// Whether the record at `at` may be only partly written (etcd: `isTornEntry`). A killed
+    /// process leaves a record without its end. A power loss can leave out any sector, which then
+    /// still has the zeros of the allocation.
     private static boolean isTorn(ByteBuffer bytes, int at) {
-        if (bytes.get(at) == 0) {
+        long end = at < HEADER.length ? at + 1 : endOfRecord(bytes, at);
+        if (end > bytes.limit() || isZero(bytes, (int) end - 1, bytes.limit())) {
             return true;
         }
-        int end = endOfRecord(bytes, at);
         for (int from = at; from < end; ) {
-            int next = Math.min(end, (from / SECTOR_BYTES + 1) * SECTOR_BYTES);
-            if (next - from >= MIN_ZEROS && isZero(bytes, from, next)) {
+            int next = Math.min(bytes.limit(), (from / SECTOR_BYTES + 1) * SECTOR_BYTES);
+            if (isZero(bytes, from, next)) {
                 return true;
             }
             from = next;
@@ -104,15 +113,12 @@ record SegmentScan(
         return false;
     }
 
-    /// The end of the record by its length; `at` if the length is impossible.
-    private static int endOfRecord(ByteBuffer bytes, int at) {
+    /// The end of the record by its length, or that of an empty one if the length is impossible.
+    private static long endOfRecord(ByteBuffer bytes, int at) {
         ByteBuffer in = bytes.duplicate().position(at);
         long length = LogRecord.varint(in);
-        boolean plausible =
-                length > 0 && length <= Math.max(RatisSettings.USUAL_ENTRY_BYTES, in.remaining());
-        return plausible
-                ? (int) Math.min(bytes.limit(), in.position() + length + LogRecord.CHECKSUM_BYTES)
-                : at;
+        boolean possible = length > 0 && length <= RatisSettings.MAX_ENTRY_BYTES;
+        return in.position() + (possible ? length : 0) + LogRecord.CHECKSUM_BYTES;
     }
 
     /// How many bytes of the header are present.
@@ -131,21 +137,5 @@ record SegmentScan(
             }
         }
         return true;
-    }
-
-    private static boolean recordAfter(ByteBuffer bytes, int damage, long last) {
-        for (int at = damage; at < bytes.limit(); at++) {
-            if (bytes.get(at) != 0) {
-                Optional<LogRecord> found = LogRecord.at(bytes, at);
-                if (found.isPresent() && plausible(found.get().index(), last)) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    private static boolean plausible(long index, long last) {
-        return index > last && index - last < MAX_ENTRIES;
     }
 }

@@ -1,6 +1,7 @@
 package org.apache.ratis.server.impl;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentChannel;
@@ -17,9 +18,11 @@ public final class FlushListener implements Runnable {
     private final Object worker;
     private final StaleFlushIndex acknowledged;
     private final IntrinsicCrc32C checksum = new IntrinsicCrc32C();
+    private final LongConsumer synced;
     private final BooleanSupplier commit;
 
-    private FlushListener(RaftServerImpl server, BooleanSupplier commit) {
+    private FlushListener(RaftServerImpl server, LongConsumer synced, BooleanSupplier commit) {
+        this.synced = synced;
         this.server = server;
         this.commit = commit;
         log = server.getRaftLog();
@@ -29,14 +32,17 @@ public final class FlushListener implements Runnable {
 
     /// Called once, when the server has started.
     ///
+    /// @param synced gets the last entry that is on disk, before it is acknowledged
     /// @param commit moves the commit index; false when that is left to Ratis
-    public static void install(RaftServer.Division division, BooleanSupplier commit) {
-        FlushListener listener = new FlushListener((RaftServerImpl) division, commit);
+    public static void install(
+            RaftServer.Division division, LongConsumer synced, BooleanSupplier commit) {
+        FlushListener listener = new FlushListener((RaftServerImpl) division, synced, commit);
         RatisInternals.WORKER_FLUSHED.set(listener.worker, listener);
     }
 
     @Override
     public void run() {
+        synced.accept(log.getFlushIndex());
         acknowledged.lowerTo(log.getFlushIndex());
         if (RatisInternals.WORKER_SEGMENT.getNullable(worker)
                 instanceof SegmentedRaftLogOutputStream open) {

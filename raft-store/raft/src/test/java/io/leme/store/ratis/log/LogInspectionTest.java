@@ -4,6 +4,7 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.store.base.DamagedDataException;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.Cluster;
@@ -104,6 +105,8 @@ class LogInspectionTest {
 
     @Test
     void aMemberStartsAfterATearAndHasTheRest() throws IOException {
+        // The marker of a torn write does not name its entry.
+        AppliedMarker.delete(directory.resolve("member1/raft"));
         overwrite(whole.length - 6, new byte[6]);
 
         try (Cluster cluster = Cluster.start(directory, 1)) {
@@ -111,6 +114,48 @@ class LogInspectionTest {
             assertThat(get(only.submit("fourth"))).isEqualTo(new Outcome.Committed());
             assertThat(only.state().lines()).containsExactly("first", SECOND, "fourth");
         }
+    }
+
+    @Test
+    void noFlippedBitAndNoCutOfSyncedEntriesPassesForATornWrite() throws IOException {
+        var marker = AppliedMarker.open(directory.resolve("member1/raft"));
+        var inspection = new LogInspection(segment.getParent(), LogPosition.NONE, marker);
+        for (int at = 0; at < whole.length; at += at < 16 ? 1 : 7) {
+            byte[] flipped = Arrays.copyOf(whole, whole.length + 4096);
+            flipped[at] ^= (byte) (1 << (at % 8));
+            for (byte[] damaged : List.of(flipped, Arrays.copyOf(whole, at))) {
+                Files.write(segment, damaged);
+
+                assertThatThrownBy(inspection::run, "byte %d", at)
+                        .hasCauseInstanceOf(DamagedDataException.class);
+                assertThat(Files.readAllBytes(segment)).isEqualTo(damaged);
+            }
+        }
+    }
+
+    @Test
+    void aFlippedBitInTheLastEntryIsRefusedWithoutTheMarker() throws IOException {
+        overwrite(indexOf("third"), new byte[] {'T'});
+        // A checksum may end with a zero, as a torn write does.
+        overwrite(
+                (int) SegmentScan.of(openSegment(whereItStopped), 0, -1).intactBytes() - 1,
+                new byte[] {1});
+
+        assertThatThrownBy(() -> inspect(segment.getParent(), LogPosition.NONE))
+                .hasMessageContaining("after entry 2, and not by a torn write");
+    }
+
+    @Test
+    void aMissingEntryThatWasSyncedAndNeverAppliedIsRefusedUnlessItWasTruncated()
+            throws IOException {
+        var marker = AppliedMarker.open(directory.resolve("member1/raft"));
+        marker.synced(4);
+        var inspection = new LogInspection(segment.getParent(), new LogPosition(TERM, 3), marker);
+
+        assertThatThrownBy(inspection::run)
+                .hasMessageContaining("lacks entry 4, which was on disk");
+        marker.forgetSynced();
+        inspection.run();
     }
 
     @Test
@@ -129,7 +174,7 @@ class LogInspectionTest {
 
         assertThatThrownBy(() -> inspect(segment.getParent(), LogPosition.NONE))
                 .isInstanceOf(UnusableLogException.class)
-                .hasMessageContaining("after entry 1 and before others");
+                .hasMessageContaining("after entry 1, and not by a torn write");
         assertThatThrownBy(() -> Cluster.start(directory, 1))
                 .hasCauseInstanceOf(UnusableLogException.class);
     }
@@ -196,7 +241,12 @@ class LogInspectionTest {
         inspect(segments, LogPosition.NONE);
 
         assertThat(segments.toFile().list())
-                .containsExactlyInAnyOrder(expected, "raft-meta", "raft-meta.conf");
+                .containsExactlyInAnyOrder(
+                        expected,
+                        "raft-meta",
+                        "raft-meta.conf",
+                        "raft-meta.copy",
+                        "raft-meta.conf.copy");
     }
 
     @Test
@@ -226,7 +276,7 @@ class LogInspectionTest {
     }
 
     private static void inspect(Path segments, LogPosition durable) throws IOException {
-        new LogInspection(segments, durable).run();
+        new LogInspection(segments, durable, AppliedMarker.inMemory()).run();
     }
 
     private static Path openSegment(Path directory) throws IOException {

@@ -11,6 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -74,6 +76,13 @@ public final class KnownCluster {
     public static void forget(Path dataDirectory) throws IOException {
         Files.deleteIfExists(dataDirectory.resolve(FILE));
         DurableFiles.sync(dataDirectory);
+    }
+
+    /// The peer URLs in the file of a member that does not run, by member; none if it is
+    /// unreadable.
+    public static Map<Long, List<String>> savedPeerUrls(Path dataDirectory) {
+        Dated saved = read(dataDirectory.resolve(FILE));
+        return saved == null ? Map.of() : saved.cluster().peerUrls();
     }
 
     ClusterDescription description() {

@@ -13,12 +13,14 @@ import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.SharedCluster;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Starts that must not succeed, and two that must although flags or the disk say otherwise.
+/// Starts that must not succeed, and some that must although flags or the disk say otherwise.
 @Tag("process")
 @Tag("cluster")
 class BadStartTest {
@@ -137,7 +139,25 @@ class BadStartTest {
             LogFiles.corruptMiddle(member);
 
             assertThat(refusal(member.settings(), "corrupt log"))
-                    .contains("is damaged at byte", "before others", "remove this member");
+                    .contains("is damaged at byte", "no other member", "leme snapshot restore");
+        }
+    }
+
+    @Test
+    void aMemberThatFindsDamageRestartsAndRepairsItselfWithoutASupervisor() throws IOException {
+        var plan = ClusterPlan.of(Program.LEME, 1).withFlags("--scrub-interval=100ms");
+        try (var cluster = Cluster.start(plan, "restart")) {
+            Member member = cluster.member(0);
+            write(member, "key-");
+
+            Files.delete(LogFiles.newestSegment(member).resolveSibling("raft-meta"));
+
+            Eventually.eventually(
+                    REFUSED,
+                    "the repair",
+                    () -> String.join("", member.log()).contains("repaired the log"));
+            member.awaitReady();
+            assertThat(Keys.count(member, "key-")).isEqualTo(PUTS);
         }
     }
 

@@ -45,7 +45,7 @@ final class LogFiles {
         return end;
     }
 
-    private static Path newestSegment(Member member) {
+    static Path newestSegment(Member member) {
         try (Stream<Path> all = Files.walk(member.settings().directory())) {
             return all.filter(path -> path.getFileName().toString().startsWith("log_inprogress_"))
                     .max(Comparator.comparing(Path::toString))

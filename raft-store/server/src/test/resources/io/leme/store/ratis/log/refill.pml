@@ -1,9 +1,20 @@
 /*
  * A member loses its disk, and is filled again under its old id (HistoryMarker). Leaders go on
  * counting what it had acknowledged. Nothing that is committed is lost.
+ *
+ * With `damaged`, it is repaired instead (SelfRepair), and keeps its term. A damaged log leaves it
+ * with any beginning of its entries. A damaged state is replaced by one with all that is committed.
  */
 #include "../raft.pml"
 
+PARAMETER(damaged, 0);
+
+/* It cuts its log at the damage, and goes on voting. */
+VARIANT(taken_for_torn_write);
+/* It deletes its log with a damaged state, and goes on voting. */
+VARIANT(drops_log_with_state);
+/* It takes a damaged file of term and vote for an empty one (MetadataFile). */
+VARIANT(forgets_term);
 /* As in Ratis, its vote counts as soon as it has an entry. */
 VARIANT(votes_with_any_entry);
 /* It votes when it has all that is committed. */
@@ -28,11 +39,31 @@ proctype member(byte me) {
     do
     :: replicate()
     :: d_step {
-            lost_at == 0 && !LEADS(me) ->
+            !damaged && lost_at == 0 && !LEADS(me) ->
             last[me] = 0;
             lost_at = entries;
             lost = (taken_for_new -> 0 : ONLY(me));
             term[me] = (follows_deposed_leader -> 0 : term[me])
+        }
+    :: atomic { /* LogRepair.dropEntries */
+            damaged && lost_at == 0 && !LEADS(me) ->
+            do
+            :: choice < last[me] -> choice++
+            :: choice == 0 || HAS(last[me], choice) -> break
+            od;
+            d_step {
+                last[me] = choice;
+                choice = 0;
+                lost_at = entries;
+                lost = (taken_for_torn_write -> 0 : ONLY(me));
+                term[me] = (forgets_term -> 0 : term[me])
+            }
+        }
+    :: d_step { /* RepairSource.fetch. LogInspection keeps a log that continues the new state. */
+            damaged && lost_at == 0 && !LEADS(me) ->
+            lost_at = entries;
+            last[me] = (HAS(last[me], committed) && !drops_log_with_state -> last[me] : committed);
+            term[me] = MAX(term[me], entry[committed].made)
         }
     :: d_step { /* MembershipTasks.publish */
             IN(me, lost) && (HAS_APPLIED_LATER_WRITE(me) ||

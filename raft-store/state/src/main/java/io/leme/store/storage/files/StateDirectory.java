@@ -68,6 +68,19 @@ public final class StateDirectory {
         DurableFiles.deleteTree(outgoing());
     }
 
+    /// Replaces a damaged backend, which is closed, and keeps it as `damaged` in place of an
+    /// earlier one.
+    public void replaceDamaged(Path replacement) {
+        DurableFiles.createDirectories(root);
+        receive(replacement);
+        if (Files.exists(current())) {
+            Path aside = root.resolve("damaged");
+            DurableFiles.deleteTree(aside);
+            DurableFiles.move(current(), aside);
+        }
+        swap();
+    }
+
     /// Replaces the current backend, which must be closed, with the received one.
     public void swap() {
         DurableFiles.syncTree(received());

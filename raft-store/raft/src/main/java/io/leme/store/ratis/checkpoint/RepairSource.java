@@ -1,0 +1,178 @@
+package io.leme.store.ratis.checkpoint;
+
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.ReadIndex;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.ratis.config.PeerIds;
+import io.leme.store.ratis.config.RatisSettings;
+import io.leme.store.ratis.config.RatisSettings.Member;
+import io.leme.store.ratis.log.Directories;
+import io.leme.store.ratis.log.LogRepair;
+import io.leme.store.ratis.peer.PeerChannels;
+import io.leme.store.ratis.peer.PeerReply;
+import io.leme.store.ratis.peer.PeerTraffic;
+import io.leme.store.ratis.transport.PeerEventLoop;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The other members, as a damaged member calls them before it opens its log.
+///
+/// A member answers only after a linearizable read. The caller's peer port is closed, so an answer
+/// proves that the others have a leader and a quorum without it, and with them all that is
+/// committed.
+///
+/// Test: `SelfRepairTest`.
+///
+/// Threads: one.
+public final class RepairSource implements AutoCloseable {
+    /// Kind of the peer call, which earlier releases do not answer.
+    public static final byte KIND = 8;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RepairSource.class);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
+
+    private final RatisSettings settings;
+    private final List<Member> others;
+    private final PeerEventLoop loop;
+    private final PeerChannels channels;
+    private final CheckpointFetch checkpoints;
+
+    /// @param others a member may be listed with several addresses
+    public RepairSource(RatisSettings settings, List<Member> others) throws IOException {
+        this.settings = settings;
+        this.others = others;
+        loop = new PeerEventLoop(Duration.ofMillis(settings.timing().electionMillis()));
+        // The origin is compared only for Raft's own calls.
+        channels = new PeerChannels(settings, loop, new PeerTraffic(), () -> 0);
+        checkpoints = new CheckpointFetch(channels, settings.incoming(), loop.ticker());
+        for (Runnable check : List.<Runnable>of(channels::check, checkpoints::check)) {
+            var _ = loop.timer().scheduleWithFixedDelay(check, 0, 100, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /// A reply: whether the member leads (1 byte), its applied index (8 bytes), and the last
+    /// configuration in its log.
+    private record Answer(boolean leads, long applied, LogEntryProto configuration) {
+        byte[] encode() {
+            byte[] entry = configuration.toByteArray();
+            return ByteBuffer.allocate(1 + Long.BYTES + entry.length)
+                    .put((byte) (leads ? 1 : 0))
+                    .putLong(applied)
+                    .put(entry)
+                    .array();
+        }
+
+        static Answer decode(byte[] reply) throws IOException {
+            ByteBuffer in = ByteBuffer.wrap(reply);
+            return new Answer(in.get() != 0, in.getLong(), LogEntryProto.parseFrom(in));
+        }
+    }
+
+    /// The serving side of the call.
+    public static CompletableFuture<byte[]> answer(ReadIndex reads, RaftServer.Division division) {
+        return reads.await()
+                .thenApply(_ -> {
+                    RaftConfiguration members = division.getRaftConf();
+                    return new Answer(
+                                    division.getInfo().isLeader(),
+                                    division.getStateMachine().getLastAppliedTermIndex().getIndex(),
+                                    LogProtoUtils.toLogEntryProto(
+                                            members, null, members.getLogEntryIndex()))
+                            .encode();
+                });
+    }
+
+    /// Asks each of the others once for a quorum. Prefers the leader, because it keeps its log for
+    /// a member that fetches its state.
+    public Optional<Member> find() {
+        Optional<Member> follower = Optional.empty();
+        for (Member other : others) {
+            try {
+                if (ask(other).leads) {
+                    return Optional.of(other);
+                }
+                follower = Optional.of(other);
+            } catch (IOException failure) {
+                LOG.debug("{} confirms no quorum: {}", other.address(), failure.getMessage());
+            }
+        }
+        return follower;
+    }
+
+    /// Fetches a state with all that is committed now, and prepares this member's log for it.
+    ///
+    /// @param verify throws if the checkpoint in a directory is damaged
+    /// @param install moves the verified checkpoint into place
+    public void fetch(Member source, Consumer<Path> verify, Consumer<Path> install)
+            throws IOException {
+        Path fetched = settings.incoming().resolveSibling("repair.incoming");
+        try {
+            LogPosition position =
+                    await(
+                            checkpoints.fetch(
+                                    source.id(), ask(source).applied, copy -> move(copy, fetched)));
+            verify.accept(fetched);
+            LogEntryProto configuration = ask(source).configuration;
+            if (configuration.getIndex() > position.index()) {
+                throw new IOException("the leader or the members changed during the copy");
+            }
+            new LogRepair(settings).prepareFor(position, configuration);
+            install.accept(fetched);
+        } finally {
+            Directories.delete(fetched);
+        }
+    }
+
+    private static CompletableFuture<Void> move(Path from, Path to) {
+        try {
+            Directories.delete(to);
+            Files.move(from, to);
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    private Answer ask(Member other) throws IOException {
+        channels.setAddress(other);
+        var reply = channels.call(other.id(), KIND, new byte[0], CALL_TIMEOUT);
+        Answer answer = Answer.decode(await(reply.thenApply(PeerReply::unwrap)));
+        RaftConfiguration members = LogProtoUtils.toRaftConfiguration(answer.configuration);
+        if (members.getPeer(
+                        PeerIds.peer(settings.self()), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                == null) {
+            throw new IOException("this member is not in its configuration");
+        }
+        return answer;
+    }
+
+    private static <T> T await(CompletableFuture<T> call) throws IOException {
+        try {
+            return call.join();
+        } catch (CompletionException failure) {
+            throw new IOException(StoreErrorException.causeOf(failure).getMessage(), failure);
+        }
+    }
+
+    @Override
+    public void close() {
+        channels.close();
+        loop.close();
+    }
+}

@@ -1,0 +1,97 @@
+package io.leme.store.ratis.log;
+
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.ratis.config.RatisSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+
+/// Changes the files of a damaged log, while its member does not run. Each step may be repeated
+/// after a crash. The term and the vote are never given up.
+///
+/// Tests: `SelfRepairTest`, and the model `refill.pml`.
+public final class LogRepair {
+    private final RatisSettings settings;
+    private final Path segments;
+
+    public LogRepair(RatisSettings settings) {
+        this.settings = settings;
+        this.segments = settings.segments();
+    }
+
+    /// Restores term, vote and configuration from their copies, where that is needed.
+    ///
+    /// @throws UnusableLogException when a copy is damaged too
+    public void restoreMetadata() throws IOException {
+        for (MetadataFile file : MetadataFile.values()) {
+            file.restore(segments);
+            var _ = file.read(segments);
+        }
+        MetadataFile.TERM_AND_VOTE.requireIn(segments);
+    }
+
+    /// Sets aside the damaged segments whose entries are all in the state, with those before them.
+    /// That loses no more than a purge does, so it needs no other member.
+    ///
+    /// @param durable last entry that the state contains without the log
+    public void dropCoveredDamage(LogPosition durable) throws IOException {
+        List<Segment> all = Segment.in(segments);
+        for (int i = all.size() - 1; i >= 0; i--) {
+            // Later segments need the state's last entry, which shows that they continue the state.
+            long covered = i == all.size() - 1 ? durable.index() : durable.index() - 1;
+            if (isCoveredDamage(all.get(i), covered)) {
+                setAside(all.subList(0, i + 1));
+                return;
+            }
+        }
+    }
+
+    private static boolean isCoveredDamage(Segment segment, long covered) throws IOException {
+        SegmentScan scan = SegmentScan.of(segment.file(), segment.first(), -1);
+        if (!scan.damaged() && scan.lastIndex() == segment.last().orElse(scan.lastIndex())) {
+            return false;
+        }
+        OptionalLong last =
+                segment.last().isPresent()
+                        ? segment.last()
+                        : SegmentScan.finalIndex(segment.file());
+        return last.isPresent() && last.getAsLong() <= covered;
+    }
+
+    /// Sets all entries aside. The member may have acknowledged some that it now lacks, so it
+    /// withholds its vote until a leader has refilled it ([HistoryMarker]).
+    public void dropEntries() throws IOException {
+        HistoryMarker.markLost(settings.directory());
+        setAside(Segment.in(segments));
+        AppliedMarker.delete(settings.directory());
+    }
+
+    /// Prepares the log for a state that was fetched at `position`, which may be beyond its end.
+    /// The member would otherwise miss the terms and the changes of members in between.
+    public void prepareFor(LogPosition position, LogEntryProto configuration) throws IOException {
+        if (MetadataFile.readTerm(segments) < position.term()) {
+            MetadataFile.writeVote(segments, RaftStorageMetadata.valueOf(position.term(), null));
+        }
+        MetadataFile.CONFIGURATION.write(segments, configuration.toByteArray());
+        Directories.sync(segments);
+    }
+
+    /// Replaces the files of an earlier repair, so that they take no more space than one log.
+    private void setAside(List<Segment> damaged) throws IOException {
+        if (damaged.isEmpty()) {
+            return;
+        }
+        Path aside = settings.directory().resolve("damaged");
+        Directories.delete(aside);
+        Files.createDirectory(aside);
+        for (Segment segment : damaged) {
+            Files.move(segment.file(), aside.resolve(segment.file().getFileName()));
+        }
+        Directories.sync(aside);
+        Directories.sync(segments);
+    }
+}

@@ -1,0 +1,211 @@
+package io.leme.store.server;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.fixtures.Eventually;
+import io.leme.store.storage.FileDamage;
+import io.leme.wire.rpc.MemberAddRequest;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("cluster")
+class SelfRepairTest {
+    /// Shortens the wait for a quorum that does not come.
+    private static final String[] IMPATIENT = {"--election-timeout=50", "--heartbeat-interval=10"};
+
+    private InProcessMember a;
+    private InProcessMember b;
+    private InProcessMember c;
+    private String founders;
+
+    @BeforeEach
+    void createMembers(@TempDir Path directory) {
+        a = new InProcessMember(directory, "a");
+        b = new InProcessMember(directory, "b");
+        c = new InProcessMember(directory, "c");
+        founders = "--initial-cluster=a=%s,b=%s,c=%s".formatted(a.peerUrl, b.peerUrl, c.peerUrl);
+    }
+
+    @AfterEach
+    void stopMembers() {
+        List.of(a, b, c).forEach(InProcessMember::close);
+    }
+
+    @Test
+    void aDamagedStateIsCopiedFromTheOthersUpToTheLimit() throws Exception {
+        startThree();
+        for (FileDamage damage : FileDamage.values()) {
+            a.stop();
+            b.put("before " + damage);
+            damage.applyTo(state(), ".sst");
+
+            a.start(founders);
+
+            assertThat(a.directory.resolve("raft/refilling")).doesNotExist();
+            a.awaitReady();
+            assertThat(a.all().getKvsList()).isEqualTo(b.all().getKvsList());
+        }
+        assertThat(a.directory.resolve("state/damaged/CURRENT")).exists();
+
+        a.stop();
+        FileDamage.CUT.applyTo(state(), ".sst");
+        assertThatThrownBy(() -> a.start(founders))
+                .hasMessageContaining("--max-repairs is 3, and there were 3");
+    }
+
+    @Test
+    void aRepairedMemberKnowsOfAMemberThatJoinedMeanwhile() throws Exception {
+        startThree();
+        try (var d = new InProcessMember(a.directory.getParent(), "d")) {
+            a.stop();
+            var add =
+                    MemberAddRequest.newBuilder().addPeerURLs(d.peerUrl).setIsLearner(true).build();
+            var _ = InProcessMember.whenAvailable(() -> b.cluster().memberAdd(add));
+            d.start(founders + ",d=" + d.peerUrl, "--initial-cluster-state=existing").awaitReady();
+            Eventually.eventually(
+                    Duration.ofMinutes(2), "the change is applied", () -> knows(b, d));
+            FileDamage.CUT.applyTo(state(), ".sst");
+
+            a.start(founders);
+
+            assertThat(knows(a, d)).isTrue();
+        }
+    }
+
+    @Test
+    void aMemberWithADamagedLogWithholdsItsVoteUntilItIsRefilled() throws Exception {
+        startThree();
+        a.stop();
+        damageLastEntry();
+        String vote = Files.readString(segments(a).resolve("raft-meta"));
+
+        // At another port, the leader cannot refill it.
+        a.start(founders, "--listen-peer-urls=http://127.0.0.1:0").stop();
+
+        assertThat(a.directory.resolve("raft/refilling")).exists();
+        assertThat(a.directory.resolve("raft/damaged")).isNotEmptyDirectory();
+        assertThat(segments(a).resolve("raft-meta")).hasContent(vote);
+
+        a.start(founders).awaitReady();
+        b.stop();
+        a.put("after");
+        assertThat(a.directory.resolve("raft/refilling")).doesNotExist();
+        assertThat(a.all().getCount()).isEqualTo(2);
+    }
+
+    @Test
+    void withoutAQuorumOfTheOthersNothingIsDiscarded() throws Exception {
+        startThree();
+        a.stop();
+        b.stop();
+
+        damageLastEntry();
+        Path log = openSegment();
+        byte[] entries = Files.readAllBytes(log);
+        assertThatThrownBy(() -> a.start(IMPATIENT))
+                .hasMessageContainingAll("the log is damaged", "quorum", "--force-new-cluster");
+        FileDamage.CUT.applyTo(state(), ".sst");
+        assertThatThrownBy(() -> a.start(IMPATIENT))
+                .hasMessageContainingAll("the state is damaged", "etcdctl member remove");
+
+        assertThat(log).hasBinaryContent(entries);
+        assertThat(a.directory.resolve("state/damaged")).doesNotExist();
+        b.start(founders).awaitReady();
+        a.start(founders).awaitReady();
+        assertThat(a.all().getCount()).isOne();
+    }
+
+    @Test
+    void aSingleMemberFindsAndRepairsDamageToItsLogAndItsVote() throws Exception {
+        a.start("--scrub-interval=10ms").awaitReady();
+        a.put("first");
+        a.put("second");
+
+        flip(openSegment(), Files.readString(openSegment(), ISO_8859_1).indexOf("first"));
+        a.awaitHalt();
+        a.start("--scrub-interval=10ms").awaitReady();
+        Files.delete(segments(a).resolve("raft-meta"));
+        a.awaitHalt();
+        assertThatThrownBy(() -> a.start("--max-repairs=0"))
+                .hasMessageContaining("--max-repairs is 0");
+        a.start().awaitReady();
+
+        assertThat(a.all().getCount()).isEqualTo(2);
+        assertThat(a.directory.resolve("repairs")).content().hasLineCount(2);
+    }
+
+    @Test
+    void aSingleMemberWithADamagedStateStartsOnlyWhenTheFileIsPutBack() throws Exception {
+        a.start().awaitReady();
+        a.put("first");
+        a.stop();
+        Path table = FileDamage.largest(state(), ".sst");
+
+        flip(table, 1);
+        assertThatThrownBy(a::start)
+                .hasMessageContainingAll("no other member", "leme snapshot restore");
+        flip(table, 1);
+        a.start().awaitReady();
+
+        assertThat(a.all().getCount()).isOne();
+    }
+
+    private void startThree() throws Exception {
+        for (InProcessMember member : List.of(a, b, c)) {
+            member.start(founders, "--strict-reconfig-check=false");
+        }
+        for (InProcessMember member : List.of(a, b, c)) {
+            member.awaitReady();
+        }
+        a.put("first");
+    }
+
+    private static boolean knows(InProcessMember member, InProcessMember other) {
+        try {
+            return Files.readString(segments(member).resolve("raft-meta.conf"), ISO_8859_1)
+                    .contains(":" + other.peerPort);
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private void damageLastEntry() throws IOException {
+        flip(openSegment(), Files.size(openSegment()) - 6);
+    }
+
+    private static void flip(Path path, long at) throws IOException {
+        try (var file = new RandomAccessFile(path.toFile(), "rw")) {
+            file.seek(at);
+            int before = file.read();
+            file.seek(at);
+            file.write(before ^ 1);
+        }
+    }
+
+    private Path state() {
+        return a.directory.resolve("state/current");
+    }
+
+    private Path openSegment() throws IOException {
+        return FileDamage.largest(segments(a), "log_inprogress");
+    }
+
+    private static Path segments(InProcessMember member) throws IOException {
+        try (Stream<Path> files = Files.walk(member.directory.resolve("raft"), 2)) {
+            return files.filter(file -> file.endsWith("current")).findAny().orElseThrow();
+        }
+    }
+}
