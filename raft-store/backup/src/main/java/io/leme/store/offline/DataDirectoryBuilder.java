@@ -130,7 +130,7 @@ public final class DataDirectoryBuilder {
     }
 
     private StateHash initialize(Path state, StateRestore restore) {
-        try (Backend backend = backends.open(state)) {
+        try (Backend backend = backends.openVerified(state)) {
             StateFormat.checkAndWrite(backend);
             restore.run(backend);
             StateHash hash = SnapshotStatus.hash(backend);

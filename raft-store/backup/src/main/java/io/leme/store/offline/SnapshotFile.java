@@ -1,6 +1,7 @@
 package io.leme.store.offline;
 
 import io.leme.common.digest.Digests;
+import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.files.TarReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.function.Consumer;
 
 /// A snapshot file, as written by `leme snapshot save` and `etcdctl snapshot save`.
 public record SnapshotFile(Path path) {
@@ -46,6 +48,22 @@ public record SnapshotFile(Path path) {
             }
         }
         return contentSize;
+    }
+
+    /// Verifies the checksum, and passes each file of an archive to `check`, because the member
+    /// computed that checksum only while it sent them. Needs room for one file beside the snapshot.
+    public void verifyFiles(Consumer<Path> check) throws IOException {
+        verify();
+        if (isDatabase()) {
+            return;
+        }
+        try (var work = new WorkDirectory(path.resolveSibling("."));
+                InputStream content = new BufferedInputStream(Files.newInputStream(path))) {
+            new TarReader(content).inspect(work.path(), Long.MAX_VALUE, check);
+        } catch (CorruptionException damaged) {
+            throw new BadSnapshotException(
+                    path + " holds a damaged state: " + damaged.getMessage(), damaged);
+        }
     }
 
     /// The number of bytes before the checksum, if there is one. Does not verify it.

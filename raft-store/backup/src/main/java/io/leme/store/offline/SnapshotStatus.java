@@ -43,7 +43,7 @@ public record SnapshotStatus(int hash, long revision, long totalKeys, long total
             Path temporary)
             throws IOException {
         content.fill(temporary);
-        try (Backend state = backends.open(temporary)) {
+        try (Backend state = backends.openVerified(temporary)) {
             StateFormat.check(state);
             StateHash hash = hash(state);
             return new SnapshotStatus(

@@ -19,6 +19,7 @@ import io.leme.store.ratis.RatisNode;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.files.TarReader;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.space.DiskMargins;
 import java.io.IOException;
@@ -156,9 +157,8 @@ final class ArchivedMember implements ArchiveSource {
     @Override
     public StateCopy copyState() throws IOException {
         DurableFiles.createDirectories(copies);
-        // A checkpoint flushes the state, and a flush that fails ends the member.
-        if (Files.getFileStore(copies).getUsableSpace()
-                < state.unflushedBytes() + 2 * DiskMargins.START_BYTES) {
+        // A checkpoint flushes the state.
+        if (roomBytes() < 0) {
             throw new IOException("the disk of the data directory has no room for a checkpoint");
         }
         Path directory = copies.resolve(Long.toString(made.incrementAndGet()));
@@ -176,6 +176,24 @@ final class ArchivedMember implements ArchiveSource {
             DurableFiles.deleteTree(directory);
             throw failure;
         }
+    }
+
+    @Override
+    public void verifyFiles(TarReader base) throws IOException {
+        Path directory = copies.resolve(Long.toString(made.incrementAndGet()));
+        try {
+            Files.createDirectories(directory);
+            base.inspect(directory, roomBytes(), RocksBackend::verifyFile);
+        } finally {
+            DurableFiles.deleteTree(directory);
+        }
+    }
+
+    /// The free space beyond what the next flush needs, because a flush that fails ends the member.
+    private long roomBytes() throws IOException {
+        return Files.getFileStore(copies).getUsableSpace()
+                - state.unflushedBytes()
+                - 2 * DiskMargins.START_BYTES;
     }
 
     private static void await(CompletableFuture<?> future) throws IOException {

@@ -4,6 +4,8 @@ import io.leme.common.digest.Digests;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.format.PieceCodec.Effort;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.storage.CorruptionException;
+import io.leme.store.storage.StorageException;
 import io.leme.store.storage.files.TarReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -114,25 +116,46 @@ public final class Pieces {
     ///
     /// @return the last entry in the state
     public LogPosition unpackBase(BaseName name, Path directory) throws IOException {
-        var failure = new AtomicReference<IOException>();
+        return readBase(name, "into " + directory, tar -> tar.unpack(directory));
+    }
+
+    /// Reads the files of a base.
+    @FunctionalInterface
+    public interface BaseFiles {
+        void read(TarReader tar) throws IOException;
+    }
+
+    /// Like [#checkBase], and also refuses a base whose files were damaged before it was written.
+    ///
+    /// @param check throws [CorruptionException] for such files
+    public void verifyBase(BaseName name, BaseFiles check) throws IOException {
+        var _ = readBase(name, "to verify it", check);
+    }
+
+    private LogPosition readBase(BaseName name, String purpose, BaseFiles files)
+            throws IOException {
+        var failure = new AtomicReference<Exception>();
         LogPosition position =
                 read(
                         name.toString(),
                         content -> {
                             var last = new LogPosition(content.readLong(), name.index());
                             try {
-                                new TarReader(content).unpack(directory);
-                            } catch (IOException unpacking) {
+                                files.read(new TarReader(content));
+                            } catch (IOException | StorageException unpacking) {
                                 failure.set(unpacking);
                             }
                             return last;
                         });
+        Exception cause = failure.get();
+        if (cause instanceof CorruptionException) {
+            throw new BadPieceException(
+                    name.toString(), "holds a damaged state: " + cause.getMessage());
+        }
         // The piece is intact, so the failure is a local one, such as a full disk.
-        IOException cause = failure.get();
         if (cause != null) {
             throw new IOException(
-                    "cannot unpack %s into %s: %s".formatted(name, directory, cause.getMessage()),
-                    cause);
+                    "cannot unpack %s %s: %s".formatted(name, purpose, cause.getMessage()), cause);
         }
         return position;
     }

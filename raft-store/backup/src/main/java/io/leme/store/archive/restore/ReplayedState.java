@@ -65,6 +65,7 @@ final class ReplayedState implements AutoCloseable {
             named =
                     pieces.unpackBase(
                             base, Files.createDirectory(new StateDirectory(root).current()));
+            backends.openVerified(new StateDirectory(root).current()).close();
             state = new ReplayedState(root, backends);
         } catch (IOException | RuntimeException failure) {
             DurableFiles.deleteTree(root);
@@ -127,7 +128,7 @@ final class ReplayedState implements AutoCloseable {
                 && applier.follow().isComplete()
                 && commands(envelopes(entry)).anyMatch(ReplayedState::isPart)) {
             DurableFiles.deleteTree(whole);
-            applier.checkpoint(whole);
+            applier.checkpointUnverified(whole);
         }
         entry.applyTo(applier);
     }
@@ -170,7 +171,7 @@ final class ReplayedState implements AutoCloseable {
             return;
         }
         Path before = root.resolve("before");
-        applier.checkpoint(before);
+        applier.checkpointUnverified(before);
         apply(entry);
         long begun = position().revision() + (applier.follow().isComplete() ? 0 : 1);
         if (begun > revision) {

@@ -5,6 +5,7 @@ import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.files.TarReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -49,10 +50,15 @@ public interface ArchiveSource {
     /// What the cluster's clock showed when an entry was proposed, if the entry tells.
     OptionalLong millisOf(CommittedEntry entry);
 
-    /// Copies the present state. May be called by several threads.
+    /// Copies the present state, and verifies the copy. May be called by several threads.
     ///
     /// @throws IOException also if that state is not complete
     StateCopy copyState() throws IOException;
+
+    /// Checks the files of a base against the checksums that the storage engine gave them.
+    ///
+    /// @throws io.leme.store.storage.CorruptionException when one is damaged
+    void verifyFiles(TarReader base) throws IOException;
 
     /// @param stampMillis the time of its last entry
     /// @param directory has its files, until it is closed

@@ -69,8 +69,16 @@ final class RestoreCheck {
 
     /// Reads a whole base, unless it is known to be bad.
     boolean isSound(BaseName base) throws IOException {
-        return !losses.contains(base.toString())
-                && canRead(base.toString(), () -> archive.pieces().checkBase(base));
+        return !losses.contains(base.toString()) && canRead(base.toString(), () -> read(base));
+    }
+
+    /// A base that is read again needs only its own checksum, which shows that it has not changed.
+    private void read(BaseName base) throws IOException {
+        if (base.equals(readBase)) {
+            archive.pieces().checkBase(base);
+        } else {
+            archive.pieces().verifyBase(base, archive.source()::verifyFiles);
+        }
     }
 
     /// A new base may have the name of a bad one, which it has replaced.

@@ -14,6 +14,8 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.storage.CorruptionException;
+import io.leme.store.storage.files.TarReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +45,9 @@ final class FakeCluster {
     boolean hasStamps = true;
     boolean complete = true;
     long clockErrorMillis;
+
+    /// Whether copies of the state have a damaged file. Others have no file.
+    boolean damaged;
 
     /// Of the members that are made from now on.
     PieceCipher cipher = PieceCipher.NONE;
@@ -237,11 +242,21 @@ final class FakeCluster {
         @Override
         public StateCopy copyState() throws IOException {
             copies++;
-            return new StateCopy(
-                    log.get((int) appliedIndex()).position(),
-                    1,
-                    0,
-                    Files.createTempDirectory(directory, "copy"));
+            Path copy = Files.createTempDirectory(directory, "copy");
+            if (damaged) {
+                Files.createFile(copy.resolve("damaged"));
+            }
+            return new StateCopy(log.get((int) appliedIndex()).position(), 1, 0, copy);
+        }
+
+        @Override
+        public void verifyFiles(TarReader base) throws IOException {
+            base.inspect(
+                    Files.createTempDirectory(directory, "check"),
+                    Long.MAX_VALUE,
+                    file -> {
+                        throw new CorruptionException(file.toString());
+                    });
         }
 
         @Override

@@ -95,6 +95,21 @@ final class HousekeepingTest {
     }
 
     @Test
+    void basesOfADamagedStateDoNotReplaceAnIntactOne() throws IOException {
+        cluster.damaged = true;
+        writeFor(3, Duration.ofHours(1));
+        leader = cluster.member().elect().rounds(1);
+        writeFor(5, Duration.ofHours(1));
+
+        assertThat(cluster.head().bases()).startsWith(first);
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+
+        cluster.damaged = false;
+        writeFor(7, Duration.ofHours(1));
+        assertThat(cluster.bucket.objects).doesNotContainKey(first.toString());
+    }
+
+    @Test
     void aLostBaseDoesNotReplaceAnOlderOne() throws IOException {
         writeFor(2, Duration.ofHours(1));
         cluster.bucket.objects.remove(cluster.head().bases().get(1).toString());

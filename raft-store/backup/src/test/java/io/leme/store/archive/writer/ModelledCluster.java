@@ -21,6 +21,7 @@ import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.HeapBackend;
 import io.leme.store.storage.StateFormat;
+import io.leme.store.storage.files.TarReader;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -241,6 +242,9 @@ final class ModelledCluster implements ArchiveSource, CommittedLog, AutoCloseabl
     public OptionalLong millisOf(CommittedEntry entry) {
         return EnvelopeCodec.firstMillis(entry.envelopes());
     }
+
+    @Override
+    public void verifyFiles(TarReader base) {}
 
     @Override
     public StateCopy copyState() {

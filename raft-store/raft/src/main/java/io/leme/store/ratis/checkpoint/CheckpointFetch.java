@@ -34,6 +34,7 @@ public final class CheckpointFetch {
     static final Duration MAX_UNUSED = Duration.ofHours(1);
 
     private static final Duration FAILURE_DELAY = Duration.ofMillis(500);
+    private static final long MAX_BACKOFF_SECONDS = 60;
 
     private final Ticker ticker;
     private final PeerChannels channels;
@@ -42,6 +43,15 @@ public final class CheckpointFetch {
             new AtomicReference<>();
     private volatile @Nullable PeerStream stream;
     private volatile long progressNanos;
+    private volatile @Nullable Backoff backoff;
+
+    /// The pause after a checkpoint of `leader` was refused, because its next one probably has the
+    /// same damage.
+    private record Backoff(long leader, long sinceNanos, long seconds) {
+        boolean delays(long sender, long nowNanos) {
+            return sender == leader && nowNanos - sinceNanos < TimeUnit.SECONDS.toNanos(seconds);
+        }
+    }
 
     /// @param directory for the incoming files: on the file system of the state
     public CheckpointFetch(PeerChannels channels, Path directory, Ticker ticker) {
@@ -77,6 +87,12 @@ public final class CheckpointFetch {
     ///
     /// @param atLeast index that the checkpoint must have reached
     CompletableFuture<LogPosition> fetch(long leader, long atLeast, Receiver receiver) {
+        Backoff pause = backoff;
+        if (pause != null && pause.delays(leader, ticker.nanos())) {
+            return delayFailure(
+                    CompletableFuture.failedFuture(
+                            new IllegalStateException("the leader's last checkpoint was refused")));
+        }
         CompletableFuture<LogPosition> transfer = new CompletableFuture<>();
         CompletableFuture<LogPosition> result = delayFailure(transfer);
         @Nullable CompletableFuture<LogPosition> other = running.compareAndExchange(null, result);
@@ -104,7 +120,7 @@ public final class CheckpointFetch {
         boolean resumable = false;
         try {
             LogPosition position = download(leader, files.begin(atLeast));
-            receiver.receive(files.directory()).join();
+            handOver(leader, receiver);
             return position;
         } catch (StreamException failure) {
             // A leader of a release that can't resume refuses a request that names files.
@@ -116,6 +132,26 @@ public final class CheckpointFetch {
             if (!resumable) {
                 discard();
             }
+        }
+    }
+
+    private void handOver(long leader, Receiver receiver) {
+        try {
+            receiver.receive(files.directory()).join();
+            backoff = null;
+        } catch (CompletionException refused) {
+            Backoff last = backoff;
+            long seconds =
+                    last == null || last.leader != leader
+                            ? 1
+                            : Math.min(2 * last.seconds, MAX_BACKOFF_SECONDS);
+            backoff = new Backoff(leader, ticker.nanos(), seconds);
+            LOG.warn(
+                    "refused the checkpoint of member {}, and will ask it again in {} s;"
+                            + " if it is damaged, choose another with `etcdctl move-leader`",
+                    Long.toHexString(leader),
+                    seconds);
+            throw refused;
         }
     }
 
@@ -138,13 +174,18 @@ public final class CheckpointFetch {
     /// Ends a transfer that has stalled, and deletes unused files. Called on every tick.
     public void check() {
         PeerStream open = stream;
-        long idleNanos = ticker.nanos() - progressNanos;
+        long idleNanos = idleNanos();
         if (open != null && idleNanos > MAX_STALL.toNanos()) {
             open.fail(new StreamException(GrpcCode.DEADLINE_EXCEEDED, "the sender has stalled"));
         } else if (idleNanos > MAX_UNUSED.toNanos() && running.get() == null) {
             progressNanos = ticker.nanos();
             startThread(this::discard);
         }
+    }
+
+    /// The time since the last frame.
+    long idleNanos() {
+        return ticker.nanos() - progressNanos;
     }
 
     private synchronized void discard() {

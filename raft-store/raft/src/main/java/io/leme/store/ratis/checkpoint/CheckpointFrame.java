@@ -13,6 +13,11 @@ sealed interface CheckpointFrame {
     /// Bytes of a file in one message.
     int PIECE_BYTES = 1 << 20;
 
+    /// Shows that the sender is still verifying. It names no file, so receivers ignore it.
+    static CheckpointFrame keepAlive() {
+        return new Kept("");
+    }
+
     /// The checkpoint's file begins with the bytes that the [CheckpointRequest] has named.
     record Kept(String name) implements CheckpointFrame {}
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointSender.class);
 
     private static final int MAX_TRANSFERS = 2;
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
     private final Ticker ticker;
     private final ReplicatedState state;
@@ -206,7 +208,9 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
         void send(CheckpointRequest request, PeerStream stream) throws IOException {
             if (checkpoint == null) {
                 Files.createDirectories(root);
-                checkpoint = new OutgoingCheckpoint(directory, state.checkpoint(directory));
+                checkpoint =
+                        new OutgoingCheckpoint(
+                                directory, state.checkpoint(directory, keepAlive(stream)));
             }
             if (checkpoint.index() < request.atLeast()) {
                 throw new IOException("applied only to " + checkpoint.index());
@@ -224,6 +228,20 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
                         write(stream, frame);
                         hold.progressed();
                     });
+        }
+
+        /// Keeps both sides from taking the verification of a large state for a stall.
+        private Runnable keepAlive(PeerStream stream) {
+            var sentNanos = new AtomicLong(ticker.nanos());
+            return () -> {
+                hold.progressed();
+                if (ticker.nanos() - sentNanos.get() >= KEEP_ALIVE.toNanos()) {
+                    sentNanos.set(ticker.nanos());
+                    stream.send(
+                            OutboundMessage.of(
+                                    CheckpointFrame.encode(CheckpointFrame.keepAlive())));
+                }
+            };
         }
 
         boolean isOver(long acknowledged) {

@@ -17,6 +17,9 @@ final class LogHold {
 
     private static final long BYTES_BETWEEN_MARKS = 8 << 20;
 
+    /// A member is silent while it verifies its checkpoint, which a slow disk does at this rate.
+    private static final long VERIFIED_BYTES_PER_SECOND = 16 << 20;
+
     private final Ticker ticker;
     private final long maxEntries;
 
@@ -25,6 +28,7 @@ final class LogHold {
 
     private long index;
     private long maxBytes = SPARE_BYTES;
+    private Duration maxIdle = MAX_IDLE;
     private long progressNanos;
 
     /// @param applied the last applied entry, from which on the log is held
@@ -44,6 +48,7 @@ final class LogHold {
 
     synchronized void setCheckpointBytes(long bytes) {
         maxBytes = SPARE_BYTES + bytes;
+        maxIdle = MAX_IDLE.plusSeconds(bytes / VERIFIED_BYTES_PER_SECOND);
     }
 
     synchronized void progressed() {
@@ -70,8 +75,8 @@ final class LogHold {
         if (applied - index > maxEntries) {
             return Optional.of("it is more than " + maxEntries + " entries behind");
         }
-        if (ticker.nanos() - progressNanos > MAX_IDLE.toNanos()) {
-            return Optional.of("it has made no progress for " + MAX_IDLE.toMinutes() + " minutes");
+        if (ticker.nanos() - progressNanos > maxIdle.toNanos()) {
+            return Optional.of("it has made no progress for " + maxIdle.toMinutes() + " minutes");
         }
         return Optional.empty();
     }

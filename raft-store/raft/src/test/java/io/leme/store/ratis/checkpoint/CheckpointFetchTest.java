@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
+import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Timing;
@@ -23,6 +24,8 @@ import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -136,6 +139,57 @@ class CheckpointFetchTest {
         assertThat(sender.check(_ -> -1)).isTrue();
         assertThat(sender.firstHeld()).isEqualTo(Long.MAX_VALUE);
         assertThat(out).isEmptyDirectory();
+    }
+
+    @Test
+    void refusedCheckpointIsDeletedAndItsSenderIsAskedLessOften() throws Exception {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            result =
+                    fetch.fetch(
+                            2, 0, _ -> CompletableFuture.failedFuture(new IOException("damaged")));
+            Call call = calls.take();
+            call.send(new CheckpointFrame.Position(POSITION));
+            call.send(new CheckpointFrame.End(0));
+            call.stream.complete();
+            assertThatThrownBy(() -> get(result)).hasMessageContaining("damaged");
+            assertThat(directory.resolve("in")).doesNotExist();
+            pass(Duration.ofSeconds(1));
+        }
+
+        assertThatThrownBy(() -> get(fetch.fetch(2, 0, _ -> new CompletableFuture<>())))
+                .hasMessageContaining("last checkpoint was refused");
+        assertThat(calls).isEmpty();
+        pass(Duration.ofSeconds(1));
+        assertThat(ask().request.files()).isEmpty();
+    }
+
+    @Test
+    void longVerificationBySenderIsNoStall() throws Exception {
+        var state = new LinesState(directory.resolve("lines"));
+        state.advance(POSITION);
+        InvocationHandler verifyingSlowly =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("checkpoint")) {
+                        for (int minute = 0; minute < 5; minute++) {
+                            pass(Duration.ofMinutes(1));
+                            ((Runnable) arguments[1]).run();
+                            eventually("a frame arrives", () -> fetch.idleNanos() == 0);
+                        }
+                    }
+                    return method.invoke(state, arguments);
+                };
+        var slow =
+                (ReplicatedState)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {ReplicatedState.class},
+                                verifyingSlowly);
+        Call call = ask();
+
+        new CheckpointSender(slow, directory.resolve("out"), Runnable::run, ticker)
+                .stream(1, call.request.encode(), call.stream);
+
+        assertThat(get(result)).isEqualTo(POSITION);
     }
 
     private void pass(Duration time) {

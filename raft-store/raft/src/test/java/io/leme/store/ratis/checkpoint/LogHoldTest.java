@@ -3,6 +3,7 @@ package io.leme.store.ratis.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class LogHoldTest {
@@ -26,6 +27,16 @@ class LogHoldTest {
         hold.acknowledged(110);
 
         assertThat(hold.check(200, 7 * GIB)).hasValue("it has made no progress for 10 minutes");
+    }
+
+    @Test
+    void memberGetsTimeToVerifyALargeCheckpoint() {
+        hold.setCheckpointBytes(75 * GIB);
+        ticker.advance(Duration.ofMinutes(90));
+        assertThat(hold.check(200, 7 * GIB)).isEmpty();
+
+        ticker.advance(Duration.ofSeconds(1));
+        assertThat(hold.check(200, 7 * GIB)).hasValue("it has made no progress for 90 minutes");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.leme.store.offline.prefix.PrefixRestore;
 import io.leme.store.offline.prefix.TargetStore;
 import io.leme.store.rpc.RemoteTargetStore;
 import io.leme.store.storage.StateFormat;
+import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ record PrefixOptions(CommandLine line, ClientOptions client) {
             Path files = Files.createDirectory(work.resolve("state"));
             source.fill(files);
             try (RocksBackend state = RocksBackend.open(files)) {
+                state.verifyCopy(VerificationProgress.NONE);
                 StateFormat.check(state);
                 var restore = new PrefixRestore(state, target, request, work.resolve("plan"));
                 showPlan(restore);

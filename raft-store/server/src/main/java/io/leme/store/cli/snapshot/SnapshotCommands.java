@@ -57,7 +57,7 @@ public final class SnapshotCommands {
         try {
             SnapshotDownload.ofFirstAvailable(new ClientOptions(line, System.getenv()).members())
                     .to(draft);
-            new SnapshotFile(draft).verify();
+            new SnapshotFile(draft).verifyFiles(RocksBackend::verifyFile);
             DurableFiles.move(draft, file);
         } finally {
             Files.deleteIfExists(draft);

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Unpacks archives of a [TarWriter], which hold the regular files of one directory. Refuses all
@@ -28,13 +29,30 @@ public final class TarReader {
     ///
     /// @throws IOException also when the archive is malformed
     public void unpack(Path directory) throws IOException {
+        unpack(directory, Long.MAX_VALUE, _ -> {});
+    }
+
+    /// Unpacks one file at a time into `directory`, passes it to `check` and deletes it.
+    ///
+    /// @param roomBytes the size above which a file is refused
+    public void inspect(Path directory, long roomBytes, Consumer<Path> check) throws IOException {
+        unpack(directory, roomBytes, check.andThen(DurableFiles::deleteTree));
+    }
+
+    private void unpack(Path directory, long roomBytes, Consumer<Path> unpacked)
+            throws IOException {
         for (byte[] header = block(); !isEnd(header); header = block()) {
             check(header);
             String name = text(header, 0, 100);
             if (!NAME.matcher(name).matches()) {
                 throw new IOException("invalid file name in the archive: " + name);
             }
-            copy(directory.resolve(name), number(header, 124, 12));
+            long size = number(header, 124, 12);
+            if (size > roomBytes) {
+                throw new IOException("the disk has no room for " + name);
+            }
+            copy(directory.resolve(name), size);
+            unpacked.accept(directory.resolve(name));
         }
     }
 
