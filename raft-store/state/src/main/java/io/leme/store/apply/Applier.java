@@ -26,7 +26,6 @@ import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.IndexedBatch;
-import io.leme.store.storage.Reader;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.VerificationProgress;
@@ -85,17 +84,6 @@ public final class Applier
     private volatile long replacedBytes;
     private volatile long firstTerm = -1;
 
-    /// The rows about the cluster, which change rarely.
-    private record ClusterRows(MemberRegistry members, long format, long timeline, long origin) {
-        static ClusterRows of(Reader rows) {
-            return new ClusterRows(
-                    MemberTable.read(rows),
-                    StateFormat.of(rows),
-                    TimelineRow.read(rows),
-                    OriginRow.read(rows));
-        }
-    }
-
     /// Opens the state in `root`, or creates a fresh one.
     ///
     /// @param observer called for everything that is applied from now on
@@ -119,16 +107,8 @@ public final class Applier
         this.directory = new StateDirectory(root);
         this.backends = backends;
         this.observer = observer;
-        startOn(recover(directory, backends));
+        startOn(StateRecovery.open(directory, backends));
         load();
-    }
-
-    private static Backend recover(StateDirectory directory, BackendFactory backends) {
-        try {
-            return StateRecovery.open(directory, backends);
-        } catch (CorruptionException found) {
-            throw StateDamage.of(found);
-        }
     }
 
     private void startOn(Backend engine) {
@@ -285,7 +265,7 @@ public final class Applier
 
     @Override
     public long origin() {
-        return cluster.origin;
+        return cluster.origin();
     }
 
     @Override
@@ -398,17 +378,17 @@ public final class Applier
 
     /// The [StateFormat] in use.
     public long format() {
-        return cluster.format;
+        return cluster.format();
     }
 
     /// The id in the [TimelineRow].
     public long timeline() {
-        return cluster.timeline;
+        return cluster.timeline();
     }
 
     /// The members of the cluster that were added or have published themselves.
     public MemberRegistry members() {
-        return cluster.members;
+        return cluster.members();
     }
 
     /// The raised alarms, by kind and member.
@@ -507,36 +487,5 @@ public final class Applier
 
     private static LogPosition logPosition(StatePosition position) {
         return new LogPosition(position.appliedTerm(), position.appliedIndex());
-    }
-
-    /// Flushes on the apply thread when flushes in the background do not keep up, so that a burst
-    /// of writes does not leave more to replay than a full disk has room for.
-    ///
-    /// Threads: [#applied] is called by the apply thread, [#limitTo] by any.
-    private static final class FlushBackpressure {
-        /// The rows are measured after this many bytes of entries, because that takes RocksDB's
-        /// mutex.
-        private static final long STEP_BYTES = 256 << 10;
-
-        private volatile long limitBytes = UnflushedRows.NO_LIMIT;
-        private long unmeasuredBytes;
-
-        void limitTo(long bytes) {
-            limitBytes = bytes;
-        }
-
-        /// Blocks during a flush, if the rows of `backend` that are in memory only exceed the
-        /// limit.
-        void applied(int entryBytes, Backend backend) {
-            unmeasuredBytes += entryBytes;
-            if (unmeasuredBytes < STEP_BYTES) {
-                return;
-            }
-            unmeasuredBytes = 0;
-            long limit = limitBytes;
-            if (limit != UnflushedRows.NO_LIMIT && backend.unflushedBytes() > limit) {
-                backend.flush();
-            }
-        }
     }
 }

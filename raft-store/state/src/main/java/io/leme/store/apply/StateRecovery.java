@@ -3,6 +3,7 @@ package io.leme.store.apply;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
+import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.VerificationProgress;
@@ -18,6 +19,14 @@ final class StateRecovery {
 
     /// @throws UnknownFormatException when this release cannot read the state
     static Backend open(StateDirectory directory, BackendFactory backends) {
+        try {
+            return recover(directory, backends);
+        } catch (CorruptionException found) {
+            throw StateDamage.of(found);
+        }
+    }
+
+    private static Backend recover(StateDirectory directory, BackendFactory backends) {
         if (directory.recover()) {
             chooseState(directory, backends);
         }

@@ -1,6 +1,6 @@
 package io.leme.store.storage;
 
-/// The storage engine or its files have failed. This cannot be handled: the member stops.
+/// The storage engine or its files have failed. Unless they are a copy, the member stops.
 public sealed class StorageException extends RuntimeException permits CorruptionException {
     private static final long serialVersionUID = 1L;
 
