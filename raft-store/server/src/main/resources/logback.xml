@@ -9,8 +9,13 @@
     </encoder>
   </appender>
   <logger name="io.leme" level="${LEME_LOG_LEVEL:-INFO}"/>
-  <!-- Loud about every lost connection, with stack traces. What matters of it, the package ratis says. -->
-  <logger name="org.apache.ratis" level="${LEME_RATIS_LOG_LEVEL:-OFF}"/>
+  <!-- Ratis warns of every lost connection, and repeats its errors. -->
+  <appender name="ratis" class="io.leme.store.cli.RatisErrorAppender"/>
+  <logger name="org.apache.ratis" level="${LEME_RATIS_LOG_LEVEL:-ERROR}" additivity="false">
+    <appender-ref ref="ratis"/>
+  </logger>
+  <!-- Its only warning is that the thread that replicates to a follower has died. -->
+  <logger name="org.apache.ratis.server.leader.LogAppenderDaemon" level="${LEME_RATIS_LOG_LEVEL:-WARN}"/>
   <!-- What these warn of, strangers have sent: no frame, a message too long. They are answered. -->
   <logger name="io.grpc.netty.NettyServerHandler" level="ERROR"/>
   <logger name="io.grpc.netty.NettyServerStream" level="ERROR"/>
