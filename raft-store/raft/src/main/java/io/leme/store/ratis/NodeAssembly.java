@@ -266,7 +266,7 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.start(observer, clock, timeout, voter, marker, ticker);
+        server.start(observer, clock, timeout, voter, marker, ticker, () -> true);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
         service.serve(RepairSource.KIND, _ -> RepairSource.answer(readIndex, server.division()));

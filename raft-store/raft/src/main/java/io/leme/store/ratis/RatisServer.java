@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.ClientId;
@@ -134,7 +135,8 @@ final class RatisServer implements AutoCloseable {
             ElectionTimeout timeout,
             Voter voter,
             AppliedMarker marker,
-            Ticker ticker)
+            Ticker ticker,
+            BooleanSupplier mayStand)
             throws IOException {
         try {
             InlineReplyExecutor.install(division);
@@ -146,7 +148,8 @@ final class RatisServer implements AutoCloseable {
                     clock::nanos,
                     timeout::silenceEnded,
                     () -> TimeUnit.NANOSECONDS.toMillis(timeout.nanos()),
-                    () -> voter.history() == Voter.History.INTACT);
+                    () -> voter.history() == Voter.History.INTACT,
+                    mayStand);
             server.start();
             started = true;
             ApplyThread.waitWith(division, new StickySignal("apply", ticker));

@@ -22,6 +22,7 @@ public final class ElectionTimers extends RoleInfo {
     private final LongSupplier clock;
     private final LongConsumer silences;
     private final BooleanSupplier takesPart;
+    private final BooleanSupplier mayStand;
 
     /// Time of the last message of a leader, and its term.
     private long heardNanos;
@@ -35,9 +36,11 @@ public final class ElectionTimers extends RoleInfo {
             RaftServerImpl server,
             LongSupplier clock,
             LongConsumer silences,
-            BooleanSupplier takesPart) {
+            BooleanSupplier takesPart,
+            BooleanSupplier mayStand) {
         super(server.getId());
         this.takesPart = takesPart;
+        this.mayStand = mayStand;
         this.clock = clock;
         this.silences = silences;
     }
@@ -48,16 +51,19 @@ public final class ElectionTimers extends RoleInfo {
     /// @param silences is told before each message of a leader how long it was silent
     /// @param timeoutMillis the shortest election timeout now; the longest is half as long again
     /// @param takesPart whether this member may vote and stand now
+    /// @param mayStand false while this member is to vote, but not to stand
     public static void install(
             RaftServer.Division division,
             LongSupplier clock,
             LongConsumer silences,
             LongSupplier timeoutMillis,
-            BooleanSupplier takesPart) {
+            BooleanSupplier takesPart,
+            BooleanSupplier mayStand) {
         RaftServerImpl server = (RaftServerImpl) division;
         RatisInternals.DIVISION_PROPERTIES.set(
                 server, new Timeouts(server.properties(), timeoutMillis));
-        RatisInternals.ROLE.set(server, new ElectionTimers(server, clock, silences, takesPart));
+        RatisInternals.ROLE.set(
+                server, new ElectionTimers(server, clock, silences, takesPart, mayStand));
         // Ratis has timeouts of their own for the first election, which don't change.
         server.setFirstElection("all elections have the same timeouts");
     }
@@ -90,7 +96,7 @@ public final class ElectionTimers extends RoleInfo {
                         reason,
                         clock,
                         () -> heard(server.getState().getCurrentTerm()),
-                        takesPart);
+                        () -> takesPart() && mayStand.getAsBoolean());
         if (!current.compareAndSet(null, timer)) {
             throw new IllegalStateException("this member follows already");
         }
