@@ -63,6 +63,7 @@ public final class Cluster implements AutoCloseable {
     private final Map<Integer, Node> nodes = new ConcurrentSkipListMap<>();
     private final Set<Integer> isolated = ConcurrentHashMap.newKeySet();
     private final ManualTicker electionTicker = new ManualTicker();
+    private long id = ID;
 
     private Cluster(Path root, int founders, int size, Retention retention, Optional<PeerTls> tls) {
         this.root = root;
@@ -78,6 +79,13 @@ public final class Cluster implements AutoCloseable {
 
     public static Cluster start(Path root, int size, Retention retention, Optional<PeerTls> tls) {
         return startAll(new Cluster(root, size, size, retention, tls));
+    }
+
+    /// For clusters that run at the same time, because Ratis registers a member by its ids.
+    static Cluster startWithId(Path root, int size, long id) {
+        Cluster cluster = unstarted(root, size);
+        cluster.id = id;
+        return startAll(cluster);
     }
 
     /// Members 1 to `founders` are a cluster; the others run and wait to be taken in.
@@ -158,7 +166,7 @@ public final class Cluster implements AutoCloseable {
         return new RatisSettings(
                 directory(member),
                 member,
-                ID,
+                id,
                 seen,
                 new PeerListeners(
                         List.of(new Address("127.0.0.1", ports[member])), false, Set.of()),

@@ -20,7 +20,9 @@ import org.apache.ratis.server.protocol.TermIndex;
 /// stop this member's log because of it, so it is refused, and the leader learns how much is on
 /// disk here.
 ///
-/// Threads: Ratis' network threads.
+/// Tests: `CheckpointTest`, `RejoinTest`.
+///
+/// Threads: Ratis' network threads, while no entries are appended.
 public final class CheckpointInstallation {
     private final ReplicatedState state;
     private final RaftServer.Division division;
@@ -54,13 +56,25 @@ public final class CheckpointInstallation {
                     CompletableFuture.runAsync(() -> reportDurable(running), slow));
         }
         InstallSnapshotIndex.acceptAnyLeader(division);
-        return checkpoints
-                .fetch(PeerIds.member(leader), lastBefore(firstInLog), this::receive)
+        return truncateConflict(firstInLog)
+                .thenCompose(_ ->
+                        checkpoints.fetch(
+                                PeerIds.member(leader), lastBefore(firstInLog), this::receive))
                 .whenComplete((position, failure) -> {
                     if (failure != null) {
                         InstallSnapshotIndex.restore(division, firstInLog.getIndex());
                     }
                 });
+    }
+
+    /// Removes an entry that conflicts with the leader's first one, and all after it, as an append
+    /// would. Ratis 3.3.0 keeps a segment that ends after the snapshot, with entries that were
+    /// never committed, and appends nothing to it.
+    private CompletableFuture<?> truncateConflict(TermIndex firstInLog) {
+        TermIndex own = division.getRaftLog().getTermIndex(firstInLog.getIndex());
+        return own == null || own.equals(firstInLog)
+                ? CompletableFuture.completedFuture(null)
+                : division.getRaftLog().truncate(own.getIndex());
     }
 
     /// The least index of a useful checkpoint: the one before the leader's log. There is no
@@ -73,7 +87,7 @@ public final class CheckpointInstallation {
     /// log is committed, and this member has it if its own log contains the leader's first entry.
     private boolean isLogEnough(TermIndex firstInLog) {
         long before = lastBefore(firstInLog);
-        if (state.applied().index() >= before) {
+        if (division.getRaftLog().getLastCommittedIndex() >= before) {
             return true;
         }
         if (!division.getRaftLog().contains(firstInLog)) {

@@ -40,6 +40,7 @@ final class AppendStreams implements StreamListener {
     private long firstCurrentCallId;
 
     private volatile @Nullable Refusal refusal;
+    private volatile String ending = "the stream has ended";
 
     private record Sent(long callId, long firstIndex) {}
 
@@ -102,6 +103,16 @@ final class AppendStreams implements StreamListener {
         return !inFlight.isEmpty() && ticker.nanos() - progressNanos > STALL.toNanos();
     }
 
+    /// Whether entries have waited so long that a failure may be the follower's own timeout.
+    synchronized boolean isSlow() {
+        return ticker.nanos() - progressNanos > STALL.toNanos() / 2;
+    }
+
+    /// Why the streams are not usable.
+    String ending() {
+        return ending;
+    }
+
     boolean hasRefusal() {
         return refusal != null;
     }
@@ -156,6 +167,7 @@ final class AppendStreams implements StreamListener {
 
     @Override
     public void onFailure(StreamException failure) {
+        ending = failure.toString();
         onChange.run();
     }
 }

@@ -11,22 +11,30 @@ import org.apache.ratis.proto.RaftProtos.ReadIndexRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ForgottenConfigurations;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// Passes the messages of leaders to Ratis, and corrects three things that a follower of Ratis
-/// 3.3.0 concludes from them.
+/// Passes the messages of leaders to Ratis, and corrects four things that a follower of Ratis 3.3.0
+/// concludes from them.
 ///
 /// - Without a previous entry it commits one entry more than the message has. After a heartbeat it
 ///   would commit the entry 0 of a deposed leader, and refuse the right one for ever.
+/// - Without a previous entry it throws unless the entries follow the snapshot of its state
+///   machine, though it has reported that of its log, which may differ. A leader names no previous
+///   entry for the first one of a purged log, so a member that needs just that one would never get
+///   it.
 /// - A member that joins starts its election timer only when the leader says so, a round trip after
 ///   it has got its vote. If the leader is lost before, the member with the longest log would never
 ///   stand.
 /// - It forgets configurations when entries come again ([ForgottenConfigurations]).
 ///
-/// Test: `ChangingVotersTest`.
+/// Tests: `ChangingVotersTest`, `RejoinTest`.
 ///
 /// Threads: messages with entries come one at a time ([AppendSerializer]).
 public final class CorrectedAppends implements RaftServerAsynchronousProtocol {
+    /// Matches no entry of any log.
+    private static final long NO_TERM = Long.MAX_VALUE;
+
     private final RaftServer.Division division;
     private final RaftServerAsynchronousProtocol ratis;
 
@@ -38,7 +46,7 @@ public final class CorrectedAppends implements RaftServerAsynchronousProtocol {
     @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(
             AppendEntriesRequestProto request) throws IOException {
-        AppendEntriesRequestProto corrected = withJoin(withCheckedCommit(request));
+        AppendEntriesRequestProto corrected = withJoin(withPrevious(withCheckedCommit(request)));
         if (request.getEntriesCount() == 0) {
             return ratis.appendEntriesAsync(corrected);
         }
@@ -56,6 +64,26 @@ public final class CorrectedAppends implements RaftServerAsynchronousProtocol {
         return request.hasPreviousLog() || request.getLeaderCommit() <= lastIndex(request)
                 ? request
                 : request.toBuilder().setLeaderCommit(lastIndex(request)).build();
+    }
+
+    /// Entries may follow the last committed one, which is the same in every log. Others are
+    /// refused in the ordinary way, which tells the leader where to go on.
+    private AppendEntriesRequestProto withPrevious(AppendEntriesRequestProto request) {
+        if (request.hasPreviousLog()
+                || request.getEntriesCount() == 0
+                || request.getEntries(0).getIndex() == 0) {
+            return request;
+        }
+        long index = request.getEntries(0).getIndex() - 1;
+        RaftLog log = division.getRaftLog();
+        TermIndex previous =
+                index == log.getLastCommittedIndex()
+                        ? log.getTermIndex(index)
+                        : TermIndex.valueOf(NO_TERM, index);
+        // A last committed entry that is not in the log is the snapshot, which Ratis accepts.
+        return previous == null
+                ? request
+                : request.toBuilder().setPreviousLog(previous.toProto()).build();
     }
 
     private AppendEntriesRequestProto withJoin(AppendEntriesRequestProto request) {

@@ -2,22 +2,26 @@ package io.leme.store.ratis.replication;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.ratis.config.PeerIds;
+import io.leme.store.ratis.replication.ReplicationProgress.Remedy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.raftlog.segmented.EntryCache;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// One thread sends at a time. A thread that finds another one sending sets [#missed], and the
 /// other one looks for more work.
 ///
-/// Tests: `LostConnectionsTest`, `CheckpointTest`, `ReplicationTest`.
+/// Tests: `LostConnectionsTest`, `CheckpointTest`, `ReplicationTest`, `RejoinTest`.
 public final class InlineLogAppender extends LogAppenderBase {
     /// Entries that a follower may be behind and still be served by any thread.
     private static final long MAX_ENTRIES_BEHIND = 64;
@@ -46,16 +50,15 @@ public final class InlineLogAppender extends LogAppenderBase {
     private final long heartbeatMillis;
     private final FollowerLink link;
     private final CommitNotifier notices;
-    private final LostLog lostLog;
+    private final ReplicationProgress progress;
     private final ReentrantLock sending = new ReentrantLock();
     private final StickySignal signal;
     private final AppendRequests requests = new AppendRequests(this);
-    private final SnapshotNotifier snapshots = new SnapshotNotifier(this, this::deposed);
-    private final AppendBackoff backoff = new AppendBackoff();
-    private final UninstalledSnapshot uninstalled = new UninstalledSnapshot();
+    private final SnapshotNotifier snapshots;
+    private final AppendBackoff backoff;
     private volatile @Nullable AppendStreams streams;
     private volatile boolean missed;
-    private volatile @Nullable Exception failure;
+    private volatile @Nullable RuntimeException failure;
 
     /// @param notices tells the follower of commits
     public InlineLogAppender(
@@ -70,7 +73,12 @@ public final class InlineLogAppender extends LogAppenderBase {
         this.heartbeatMillis = pace.heartbeatMillis();
         this.link = link;
         this.notices = notices;
-        lostLog = new LostLog(ticker);
+        progress =
+                new ReplicationProgress(
+                        Long.toHexString(PeerIds.member(follower.getId())),
+                        Duration.ofMillis(heartbeatMillis));
+        snapshots = new SnapshotNotifier(this, progress, this::deposed);
+        backoff = new AppendBackoff(division.properties().minRpcTimeoutMs() / 2);
         signal = new StickySignal("appender", ticker);
     }
 
@@ -103,9 +111,11 @@ public final class InlineLogAppender extends LogAppenderBase {
 
     @Override
     public boolean shouldInstallSnapshot(boolean hasSnapshot) {
-        return uninstalled.isLikely()
-                || (!UnneededSnapshot.isLogEnough(getRaftLog(), getFollower())
-                        && super.shouldInstallSnapshot(hasSnapshot));
+        // While nothing is committed there is nothing to copy.
+        return getRaftLog().getLastCommittedIndex() >= 0
+                && (progress.remedy() != Remedy.NONE
+                        || (!UnneededSnapshot.isLogEnough(getRaftLog(), getFollower())
+                                && super.shouldInstallSnapshot(hasSnapshot)));
     }
 
     @Override
@@ -153,8 +163,7 @@ public final class InlineLogAppender extends LogAppenderBase {
             sendHeartbeat(open);
         }
         if (!open.isUsable() || open.isStalled()) {
-            abandon(open);
-            return backoff.failed();
+            return abandon(open);
         }
         Optional<AppendStreams.Refusal> refusal = open.takeRefusal(getCallId());
         refusal.ifPresent(this::goBack);
@@ -162,40 +171,65 @@ public final class InlineLogAppender extends LogAppenderBase {
         // reads cause one in each pause.
         boolean installing = isHeard(open) && snapshots.notifyIfNeeded();
         if (refusal.isPresent() && !installing) {
-            return backoff.failed();
+            progress.refused(refusal.get().wantedIndex());
+            return progress.pause();
         }
         if (installing || getHeartbeatWaitTimeMs() <= 0) {
             sendHeartbeat(open);
         }
-        if (!installing && maySendEntries(open) && sendEntries(open)) {
-            missed = true;
+        if (installing) {
+            return SNAPSHOT_POLL;
         }
-        return installing ? SNAPSHOT_POLL : Duration.ZERO;
+        return maySendEntries(open) ? sendFromLog(open) : Duration.ZERO;
+    }
+
+    /// @return the pause before the next step
+    private Duration sendFromLog(AppendStreams open) {
+        String cause = "it is not in the log";
+        try {
+            if (sendEntries(open)) {
+                missed = true;
+                return Duration.ZERO;
+            }
+        } catch (RaftLogIOException unreadable) {
+            cause = Objects.requireNonNullElse(unreadable.getCause(), unreadable).toString();
+        }
+        if (open.wasAnswered()) {
+            progress.failed("cannot read entry " + getFollower().getNextIndex() + ": " + cause);
+            return progress.pause();
+        }
+        return backoff.failed();
     }
 
     /// The entries in flight are sent again, because nothing else would bring their
     /// acknowledgement.
-    private void abandon(AppendStreams broken) {
+    ///
+    /// @return the pause before the next step
+    private Duration abandon(AppendStreams broken) {
         streams = null;
         broken.complete();
         FollowerInfo follower = getFollower();
-        broken.firstInFlight()
-                .ifPresent(first ->
-                        follower.setNextIndex(Math.max(first, follower.getMatchIndex() + 1)));
+        OptionalLong lost = broken.firstInFlight();
+        lost.ifPresent(
+                first -> follower.setNextIndex(Math.max(first, follower.getMatchIndex() + 1)));
+        if (lost.isEmpty() || !broken.wasAnswered()) {
+            return backoff.failed();
+        }
+        if (broken.isSlow()) {
+            progress.timedOut();
+        } else {
+            progress.failed("sending entry " + lost.getAsLong() + " fails: " + broken.ending());
+        }
+        // Entries wait until the follower has answered a heartbeat on the new streams.
+        var _ = backoff.failed();
+        return progress.pause();
     }
 
+    /// A follower that is busy with a snapshot asks for the entry after its own log, which may be
+    /// longer than this one. Nothing would be sent to it from there.
     private void goBack(AppendStreams.Refusal refusal) {
-        FollowerInfo follower = getFollower();
-        uninstalled.refused(refusal.firstIndex(), refusal.wantedIndex(), follower.getNextIndex());
-        boolean deniesLog = refusal.wantedIndex() <= follower.getMatchIndex();
-        // Ratis starts no new appender for a member that has not joined yet.
-        if (deniesLog && lostLog.denied() && isMember()) {
-            lostLog.reset();
-            // On another thread, because the restart ends this one.
-            Thread.ofVirtual().start(() -> getLeaderState().restart(this));
-        }
-        follower.setNextIndex(
-                getNextIndexForInconsistency(refusal.firstIndex(), refusal.wantedIndex()));
+        long next = getNextIndexForInconsistency(refusal.firstIndex(), refusal.wantedIndex());
+        getFollower().setNextIndex(Math.min(next, getRaftLog().getNextIndex()));
     }
 
     /// Called when there may be something to do, on any thread, also under Ratis' lock. Never
@@ -233,7 +267,10 @@ public final class InlineLogAppender extends LogAppenderBase {
                 }
             }
             return true;
-        } catch (IOException | RuntimeException broken) {
+        } catch (RaftLogIOException unreadable) {
+            // The appender's own thread reads the entry again, and counts the failure.
+            return false;
+        } catch (RuntimeException broken) {
             failure = broken;
             return false;
         }
@@ -254,7 +291,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         send(open, requests.heartbeat(open.firstInFlight().isEmpty()));
     }
 
-    private boolean sendEntries(AppendStreams open) throws IOException {
+    private boolean sendEntries(AppendStreams open) throws RaftLogIOException {
         Optional<AppendEntriesRequestProto> request = requests.entries();
         request.ifPresent(entries -> {
             getFollower().updateNextIndex(entries.getEntriesList().getLast().getIndex() + 1);
@@ -286,8 +323,9 @@ public final class InlineLogAppender extends LogAppenderBase {
 
     private void accepted(FollowerInfo follower, AppendEntriesReplyProto reply) {
         backoff.succeeded();
-        lostLog.reset();
-        uninstalled.accepted();
+        if (!reply.getIsHearbeat() || reply.getFollowerCommit() >= getRaftLog().getFlushIndex()) {
+            progress.advanced();
+        }
         getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
         if (follower.updateMatchIndex(reply.getMatchIndex())) {
             follower.updateNextIndex(reply.getMatchIndex() + 1);
@@ -303,18 +341,11 @@ public final class InlineLogAppender extends LogAppenderBase {
     private boolean isClose() {
         FollowerInfo follower = getFollower();
         long next = follower.getNextIndex();
-        return !uninstalled.isLikely()
+        return progress.remedy() == Remedy.NONE
                 && next > getRaftLog().getStartIndex()
                 && getRaftLog().getNextIndex() - next <= MAX_ENTRIES_BEHIND
                 && EntryCache.contains(getRaftLog(), next)
                 && !getLeaderState().isFollowerBootstrapping(follower);
-    }
-
-    private boolean isMember() {
-        return getServer()
-                        .getRaftConf()
-                        .getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
-                != null;
     }
 
     /// Tells the follower which of its entries are committed, unless it knows, or entries are about
@@ -341,8 +372,8 @@ public final class InlineLogAppender extends LogAppenderBase {
         notices.flushed(flushed);
     }
 
-    /// The pauses of an appender whose follower refuses its messages or can't be reached. They stop
-    /// growing at 500 ms, so that a member that comes back hears from its leader soon.
+    /// The pauses of an appender whose follower can't be reached. They stop growing at 500 ms or
+    /// half an election timeout, so that a member that comes back hears from its leader in time.
     ///
     /// Threads: any.
     private static final class AppendBackoff {
@@ -350,12 +381,17 @@ public final class InlineLogAppender extends LogAppenderBase {
         private static final int FREQUENT_ATTEMPTS = 30;
 
         private final AtomicInteger failures = new AtomicInteger();
+        private final long maxMillis;
+
+        AppendBackoff(long maxMillis) {
+            this.maxMillis = maxMillis;
+        }
 
         /// @return the pause before the next attempt
         Duration failed() {
             int count = failures.updateAndGet(before -> Math.min(before, FREQUENT_ATTEMPTS) + 1);
-            return Duration.ofMillis(
-                    count <= QUICK_ATTEMPTS ? 1 : count <= FREQUENT_ATTEMPTS ? 100 : 500);
+            long millis = count <= QUICK_ATTEMPTS ? 1 : count <= FREQUENT_ATTEMPTS ? 100 : 500;
+            return Duration.ofMillis(Math.min(millis, maxMillis));
         }
 
         void succeeded() {

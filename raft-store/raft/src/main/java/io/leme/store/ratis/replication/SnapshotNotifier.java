@@ -1,33 +1,61 @@
 package io.leme.store.ratis.replication;
 
+import io.leme.store.ratis.replication.ReplicationProgress.Remedy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells a follower to fetch a snapshot when the log does not reach back to it, and learns how far
-/// it has come. The follower fetches the snapshot by itself.
+/// Tells a follower to fetch a snapshot when the log does not reach back to it, or as a [Remedy],
+/// and learns how far it has come. The follower fetches the snapshot by itself.
 ///
 /// Threads: the appender's own.
-record SnapshotNotifier(LogAppender appender, LongConsumer onLaterTerm) {
+final class SnapshotNotifier {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotNotifier.class);
+
+    private final LogAppender appender;
+    private final ReplicationProgress progress;
+    private final LongConsumer onLaterTerm;
+
+    /// Stays the same during a [Remedy#COPY], so that an interrupted transfer can be resumed.
+    private @Nullable TermIndex firstAfterCopy;
+
+    SnapshotNotifier(LogAppender appender, ReplicationProgress progress, LongConsumer onLaterTerm) {
+        this.appender = appender;
+        this.progress = progress;
+        this.onLaterTerm = onLaterTerm;
+    }
 
     /// Waits for the follower's reply.
     ///
     /// @return whether the follower needs, or is fetching, a snapshot
     boolean notifyIfNeeded() throws InterruptedIOException {
+        if (progress.remedy() != Remedy.COPY) {
+            firstAfterCopy = null;
+        } else if (firstAfterCopy == null) {
+            firstAfterCopy = skipApplied();
+        }
         TermIndex firstInLog = appender.shouldNotifyToInstallSnapshot();
         if (firstInLog == null) {
             return false;
         }
+        if (firstAfterCopy != null && firstAfterCopy.getIndex() > firstInLog.getIndex()) {
+            firstInLog = firstAfterCopy;
+        }
         InstallSnapshotRequestProto request =
                 appender.newInstallSnapshotNotificationRequest(firstInLog);
+        if (!appender.isRunning()) {
+            // The request has the present term, which may be that of the next leader.
+            return false;
+        }
         try {
             replied(appender.getServerRpc().installSnapshot(request));
         } catch (InterruptedIOException stopped) {
@@ -41,6 +69,16 @@ record SnapshotNotifier(LogAppender appender, LongConsumer onLaterTerm) {
         return true;
     }
 
+    /// The entry with which the log is said to begin: the last applied one, or the next if the
+    /// follower is stuck there. All before it are committed, as before the real beginning.
+    private TermIndex skipApplied() {
+        long applied = appender.getServer().getInfo().getLastAppliedIndex();
+        long first = appender.getFollower().getNextIndex() < applied ? applied : applied + 1;
+        return Objects.requireNonNullElse(
+                appender.getRaftLog().getTermIndex(first),
+                TermIndex.valueOf(appender.getServer().getInfo().getCurrentTerm(), first));
+    }
+
     private void replied(InstallSnapshotReplyProto reply) {
         FollowerInfo follower = appender.getFollower();
         follower.updateLastRpcResponseTime();
@@ -49,6 +87,9 @@ record SnapshotNotifier(LogAppender appender, LongConsumer onLaterTerm) {
                 follower.setSnapshotIndex(reply.getSnapshotIndex());
                 follower.setAttemptedToInstallSnapshot();
                 appender.getLeaderState().onFollowerCommitIndex(follower, reply.getSnapshotIndex());
+                progress.remedied();
+                // Counts until entries follow, because the same offer may come again and again.
+                progress.failed("it takes no entries after " + reply.getSnapshotIndex());
             }
             case SUCCESS, SNAPSHOT_UNAVAILABLE -> follower.setAttemptedToInstallSnapshot();
             case NOT_LEADER -> onLaterTerm.accept(reply.getTerm());

@@ -13,12 +13,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 final class UnneededSnapshot {
     private UnneededSnapshot() {}
 
-    /// True also while nothing is committed, because there is nothing to copy then.
     static boolean isLogEnough(RaftLog log, FollowerInfo follower) {
         long next = follower.getNextIndex();
-        return log.getLastCommittedIndex() < 0
-                || (next > 0
-                        && next == follower.getSnapshotIndex() + 1
-                        && next == log.getStartIndex());
+        return next > 0 && next == follower.getSnapshotIndex() + 1 && next == log.getStartIndex();
     }
 }
