@@ -266,7 +266,8 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.start(observer, clock, timeout, voter, marker, ticker, () -> true);
+        server.installElectionTimers(clock, timeout, voter, () -> true);
+        server.start(observer, marker, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
         service.serve(RepairSource.KIND, _ -> RepairSource.answer(readIndex, server.division()));

@@ -129,27 +129,24 @@ final class RatisServer implements AutoCloseable {
         return port.addresses();
     }
 
-    void start(
-            FollowerObserver observer,
-            RaftClock clock,
-            ElectionTimeout timeout,
-            Voter voter,
-            AppliedMarker marker,
-            Ticker ticker,
-            BooleanSupplier mayStand)
-            throws IOException {
+    /// Called before [#start].
+    void installElectionTimers(
+            RaftClock clock, ElectionTimeout timeout, Voter voter, BooleanSupplier mayStand) {
+        ElectionTimers.install(
+                division,
+                clock::nanos,
+                timeout::silenceEnded,
+                () -> TimeUnit.NANOSECONDS.toMillis(timeout.nanos()),
+                () -> voter.history() == Voter.History.INTACT,
+                mayStand);
+    }
+
+    void start(FollowerObserver observer, AppliedMarker marker, Ticker ticker) throws IOException {
         try {
             InlineReplyExecutor.install(division);
             ConfigurationWrites.serialize(division);
             PauseMonitor.logOnly(server);
             TransferControl.disableTimeouts(division);
-            ElectionTimers.install(
-                    division,
-                    clock::nanos,
-                    timeout::silenceEnded,
-                    () -> TimeUnit.NANOSECONDS.toMillis(timeout.nanos()),
-                    () -> voter.history() == Voter.History.INTACT,
-                    mayStand);
             server.start();
             started = true;
             ApplyThread.waitWith(division, new StickySignal("apply", ticker));
