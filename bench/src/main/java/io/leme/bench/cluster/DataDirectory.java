@@ -3,8 +3,10 @@ package io.leme.bench.cluster;
 import io.leme.store.storage.files.DurableFiles;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.stream.Stream;
 
 /// A temporary directory for the data of servers. Closing it deletes it.
@@ -22,6 +24,18 @@ public record DataDirectory(Path path) implements AutoCloseable {
         return entries == null
                 ? directory.toFile().length()
                 : Stream.of(entries).mapToLong(each -> bytes(each.toPath())).sum();
+    }
+
+    /// Copies the files `*.log` to a directory, which it creates and returns.
+    public Path copyLogsTo(Path kept) throws IOException {
+        Files.createDirectories(kept);
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(path, "*.log")) {
+            for (Path log : logs) {
+                Files.copy(
+                        log, kept.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        return kept;
     }
 
     @Override

@@ -16,6 +16,7 @@ public final class Link {
     private long freeAtNanos = System.nanoTime();
     private long passedBytes;
     private int cuts;
+    private int waiting;
 
     /// Sets the delay of all bytes that are sent from now on.
     public void setDelay(Duration delay) {
@@ -54,13 +55,28 @@ public final class Link {
         return cuts > 0;
     }
 
+    /// Whether bytes are waiting for a cut to heal.
+    public synchronized boolean holdsBytes() {
+        return waiting > 0;
+    }
+
+    /// Whether the link is neither cut nor delayed.
+    public boolean isUndisturbed() {
+        return !isCut() && delayNanos == 0;
+    }
+
     long delayNanos() {
         return delayNanos;
     }
 
     synchronized void awaitWhole() throws InterruptedException {
-        while (cuts > 0) {
-            wait();
+        waiting++;
+        try {
+            while (cuts > 0) {
+                wait();
+            }
+        } finally {
+            waiting--;
         }
     }
 }

@@ -30,7 +30,13 @@ public final class LinkProxy implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
     /// The links of the two directions of a connection.
-    public record Route(Link toServer, Link toClient) {}
+    ///
+    /// @param firewall stops both directions while it is cut
+    public record Route(Link toServer, Link toClient, Link firewall) {
+        public Route(Link toServer, Link toClient) {
+            this(toServer, toClient, new Link());
+        }
+    }
 
     /// Binds a free port.
     public LinkProxy() throws IOException {
@@ -68,8 +74,8 @@ public final class LinkProxy implements AutoCloseable {
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             Route route = routes.apply(client.getPort()).orElseThrow(IOException::new);
-            forward(client, server, route.toServer());
-            forward(server, client, route.toClient());
+            forward(client, server, route.toServer(), route.firewall());
+            forward(server, client, route.toClient(), route.firewall());
         } catch (IOException unreachable) {
             closeQuietly(client);
             closeQuietly(server);
@@ -81,7 +87,7 @@ public final class LinkProxy implements AutoCloseable {
         sockets.forEach(LinkProxy::closeQuietly);
     }
 
-    private void forward(Socket from, Socket to, Link link) {
+    private void forward(Socket from, Socket to, Link link, Link firewall) {
         sockets.add(to);
         BlockingQueue<Chunk> chunks = new LinkedBlockingQueue<>(MAX_CHUNKS);
         startThread(() -> {
@@ -97,10 +103,12 @@ public final class LinkProxy implements AutoCloseable {
         });
         startThread(() -> {
             for (Chunk chunk = takeWhenDue(chunks); !chunk.isEnd(); chunk = takeWhenDue(chunks)) {
+                firewall.awaitWhole();
                 link.awaitWhole();
                 LockSupport.parkNanos(link.reserve(chunk.bytes.length));
                 write(to, chunk);
             }
+            firewall.awaitWhole();
             link.awaitWhole();
             closeQuietly(to);
             sockets.remove(to);

@@ -2,10 +2,8 @@ package io.leme.bench.verify;
 
 import io.leme.bench.cluster.DataDirectory;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -75,7 +73,7 @@ public record FaultCampaign(Round round, CampaignPlan plan, Consumer<String> pro
             return reports;
         } finally {
             if (!passed) {
-                Path logs = keepLogs(directory, seed);
+                Path logs = data.copyLogsTo(plan.output().resolve("seed-" + seed));
                 progress.accept("The logs of this round are in " + logs);
                 progress.accept(
                         "To repeat it, use the same options with --seed %d --duration %d"
@@ -83,16 +81,5 @@ public record FaultCampaign(Round round, CampaignPlan plan, Consumer<String> pro
             }
             data.close();
         }
-    }
-
-    private Path keepLogs(Path directory, long seed) throws IOException {
-        Path kept = Files.createDirectories(plan.output().resolve("seed-" + seed));
-        try (DirectoryStream<Path> logs = Files.newDirectoryStream(directory, "*.log")) {
-            for (Path log : logs) {
-                Files.move(
-                        log, kept.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
-        }
-        return kept;
     }
 }

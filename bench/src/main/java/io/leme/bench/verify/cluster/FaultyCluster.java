@@ -6,6 +6,7 @@ import io.leme.bench.cluster.MemberAddress;
 import io.leme.bench.cluster.SystemCommand;
 import io.leme.bench.load.Polling;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class FaultyCluster implements AutoCloseable {
     private final String prefix;
     private final List<FaultyMember> members = new CopyOnWriteArrayList<>();
     private final Map<List<FaultyMember>, Link> links = new ConcurrentHashMap<>();
+    private final Map<List<FaultyMember>, Link> firewalls = new ConcurrentHashMap<>();
     private final AtomicInteger created = new AtomicInteger();
 
     private FaultyCluster(FaultyClusterSettings settings, Path directory, String prefix) {
@@ -122,7 +124,11 @@ public final class FaultyCluster implements AutoCloseable {
         long owner = SocketOwner.find(clientPort, server.peerProxy().port(), pids).orElse(0);
         return members.stream()
                 .filter(client -> client.pid() == owner)
-                .map(client -> new LinkProxy.Route(link(client, server), link(server, client)))
+                .map(client ->
+                        new LinkProxy.Route(
+                                link(client, server),
+                                link(server, client),
+                                firewall(client, server)))
                 .findFirst();
     }
 
@@ -153,6 +159,43 @@ public final class FaultyCluster implements AutoCloseable {
     /// The way of all bytes from one member to another, whichever has opened the connection.
     public Link link(FaultyMember from, FaultyMember to) {
         return links.computeIfAbsent(List.of(from, to), _ -> new Link());
+    }
+
+    /// The firewalls of the connections that the others open to the peer port of a member.
+    public List<Link> inbound(FaultyMember member) {
+        return others(member).stream().map(other -> firewall(other, member)).toList();
+    }
+
+    /// The firewalls of the connections that a member opens to the peer ports of the others.
+    public List<Link> outbound(FaultyMember member) {
+        return others(member).stream().map(other -> firewall(member, other)).toList();
+    }
+
+    private Link firewall(FaultyMember client, FaultyMember server) {
+        return firewalls.computeIfAbsent(List.of(client, server), _ -> new Link());
+    }
+
+    public List<URI> clientUrls() {
+        return members.stream().map(member -> member.address().clientUrl()).toList();
+    }
+
+    public List<FaultyMember> others(FaultyMember member) {
+        return members.stream().filter(other -> !other.equals(member)).toList();
+    }
+
+    /// An unclaimed member that reports that it leads.
+    public Optional<FaultyMember> leader() {
+        return members.stream()
+                .filter(member -> !member.isClaimed() && new MemberCalls(member).leads())
+                .findFirst();
+    }
+
+    /// The members that no fault affects. There are none while a link is cut or delayed, because it
+    /// may be the one to the leader.
+    public List<FaultyMember> unaffected() {
+        return links.values().stream().allMatch(Link::isUndisturbed)
+                ? members.stream().filter(member -> !member.isClaimed()).toList()
+                : List.of();
     }
 
     /// Whether a majority of the members is unclaimed, and each of these reaches each other one.

@@ -27,6 +27,16 @@ public record FaultyClusterSettings(
                 other, size, electionTimeout, snapshotCount, diskImages, fakeClocks);
     }
 
+    /// Whether some seconds of writes lead to a purge of the log.
+    public boolean purgesOften() {
+        return snapshotCount < 1000;
+    }
+
+    /// After so many entries, the state has an earlier one on disk, and the log may drop it.
+    public int entriesUntilPurge() {
+        return 2 * snapshotCount;
+    }
+
     List<String> flags() {
         var flags = new ArrayList<String>();
         flags.add("--election-timeout=" + electionTimeout.toMillis());

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// One member of a [FaultyCluster]. It keeps its addresses and its data across restarts.
@@ -24,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// and stops it, and a claimed member counts for no quorum that has to serve.
 public final class FaultyMember implements AutoCloseable {
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(100);
+    private static final Pattern COMMAND =
+            Pattern.compile(
+                    "(etcdctl|etcdutl|leme) (member|snapshot) [a-z]+"
+                            + "|--force-new-cluster|--initial-cluster-state[ =]existing");
+    private static final int LAST_MESSAGE_LINES = 3;
 
     private final MemberAddress address;
     private final LinkProxy peerProxy;
@@ -133,7 +140,8 @@ public final class FaultyMember implements AutoCloseable {
 
     /// Returns before the member is ready.
     public void start() throws IOException {
-        var command = new ArrayList<>(List.of("env"));
+        // Not a flag, because etcd and earlier releases would refuse it.
+        var command = new ArrayList<>(List.of("env", "ETCD_MAX_REPAIRS=1000"));
         clock.ifPresent(fake -> command.addAll(fake.environment()));
         command.addAll(program.commandWithLibrariesIn(file(".lib")));
         command.addAll(flags);
@@ -175,6 +183,15 @@ public final class FaultyMember implements AutoCloseable {
         }
         start();
         return true;
+    }
+
+    /// The command that the last lines of the log tell an operator to run.
+    public Optional<String> namedCommand() {
+        return process().logTail().lines().toList().reversed().stream()
+                .limit(LAST_MESSAGE_LINES)
+                .flatMap(line -> COMMAND.matcher(line).results())
+                .map(MatchResult::group)
+                .findFirst();
     }
 
     Path file(String suffix) {

@@ -55,6 +55,26 @@ public record StoreUnderTest(
                 flags);
     }
 
+    /// Another build of Leme.
+    ///
+    /// @param launcher its program `leme`
+    public static StoreUnderTest lemeOf(
+            Path launcher, List<String> javaOptions, List<String> flags) {
+        List<String> command = ServerProgram.lemeOf(launcher, javaOptions).command();
+        return new StoreUnderTest(
+                Product.LEME,
+                new ServerProgram("leme", ServerProgram.Kind.STORE, command),
+                List.of(launcher.toString(), "snapshot"),
+                Optional.empty(),
+                flags);
+    }
+
+    /// Whether one member's damaged file, slow or full disk, or blocked port must not affect the
+    /// others. etcd and earlier releases do not promise that.
+    public boolean containsFaults() {
+        return product == Product.LEME && earlier.isEmpty();
+    }
+
     /// Snapshots are restored by the `etcdutl` beside the program or on the `PATH`, or else by
     /// `etcdctl`, which could do that before etcd 3.6.
     public static StoreUnderTest etcd(Path program, List<String> flags) {

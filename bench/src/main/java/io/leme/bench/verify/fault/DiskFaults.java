@@ -1,6 +1,6 @@
 package io.leme.bench.verify.fault;
 
-import io.leme.bench.verify.cluster.SyncInjection;
+import io.leme.bench.verify.cluster.SyscallInjection;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +13,9 @@ final class DiskFaults {
     private static final List<Duration> SYNC_DELAYS =
             List.of(Duration.ofMillis(30), Duration.ofMillis(300), Duration.ofSeconds(5));
 
+    /// Too slow for the clients, and too quick to be taken for a disk that hangs.
+    private static final Duration LIMPING_SYNC = Duration.ofMillis(1800);
+
     private static final List<Long> LEFT_BYTES = List.of(0L, 1L << 16, 1L << 20);
 
     private final Victims victims;
@@ -23,8 +26,11 @@ final class DiskFaults {
     }
 
     Optional<Fault> slowDown(RandomGenerator random) throws IOException, InterruptedException {
-        Duration delay = SYNC_DELAYS.get(random.nextInt(SYNC_DELAYS.size()));
-        return victims.affectOne(random, member -> SyncInjection.delay(member, delay)::close);
+        boolean limps =
+                victims.cluster().settings().store().containsFaults() && random.nextInt(3) == 0;
+        Duration delay = limps ? LIMPING_SYNC : SYNC_DELAYS.get(random.nextInt(SYNC_DELAYS.size()));
+        return victims.affectOne(
+                random, member -> SyscallInjection.delaySyncs(member, delay)::close);
     }
 
     Optional<Fault> failSyncs(RandomGenerator random) throws IOException, InterruptedException {
@@ -33,7 +39,7 @@ final class DiskFaults {
                 random,
                 member -> {
                     member.allowExit();
-                    return SyncInjection.fail(member, once)::close;
+                    return SyscallInjection.failSyncs(member, once)::close;
                 });
     }
 

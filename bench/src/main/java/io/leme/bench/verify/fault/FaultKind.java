@@ -3,7 +3,7 @@ package io.leme.bench.verify.fault;
 import io.leme.bench.verify.cluster.DiskImage;
 import io.leme.bench.verify.cluster.ShiftedClock;
 import io.leme.bench.verify.cluster.StoreUnderTest;
-import io.leme.bench.verify.cluster.SyncInjection;
+import io.leme.bench.verify.cluster.SyscallInjection;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -17,6 +17,7 @@ public enum FaultKind {
     SHUTDOWN,
     PAUSE,
     ISOLATION,
+    BLOCKED_PORT,
     PARTITION,
     ONE_SIDED_CUT,
     PARTIAL_CUT,
@@ -60,7 +61,7 @@ public enum FaultKind {
             throws IOException {
         return switch (this) {
             case SLOW_DISK, FAILED_SYNC ->
-                    unless(SyncInjection.isAvailable(), "strace, and the right to trace");
+                    unless(SyscallInjection.isAvailable(), "strace, and the right to trace");
             case FULL_DISK, POWER_CUT ->
                     unless(DiskImage.isAvailable(directory), "root and mkfs.ext4");
             case CLOCK_JUMP ->
@@ -68,6 +69,7 @@ public enum FaultKind {
                             store.product() == StoreUnderTest.Product.LEME
                                     && ShiftedClock.isAvailable(),
                             "libfaketime, and a store that is not written in Go");
+            case BLOCKED_PORT -> unless(store.earlier().isEmpty(), "members of one release");
             case RELEASE_CHANGE -> unless(store.earlier().isPresent(), "--earlier");
             default -> Optional.empty();
         };

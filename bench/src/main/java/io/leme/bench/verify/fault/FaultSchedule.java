@@ -15,7 +15,8 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /// Begins and ends faults at random, up to three at a time. After many steps it waits until the
-/// system has served, if that is due. So faults last long enough to show a system that is stuck.
+/// system and each unaffected server have served, if that is due. So faults last long enough to
+/// show what is stuck, and the next fault does not free it unseen.
 ///
 /// Kinds are drawn without replacement, so that a short run has many. It ends at the first
 /// violation.
@@ -116,7 +117,7 @@ public final class FaultSchedule {
             awaitEndOfOutage();
         }
         long changed = System.nanoTime();
-        if (isWithoutExit() && waits) {
+        if (isWithoutExit() && (waits || active.isEmpty())) {
             awaitService();
         }
         Thread.sleep(Duration.ofMillis(pauseMillis).minusNanos(System.nanoTime() - changed));
@@ -193,6 +194,21 @@ public final class FaultSchedule {
                             .formatted(bound.toSeconds(), active));
         }
         recorder.addRecovery(System.nanoTime() - from);
+        awaitEachServer();
+    }
+
+    private void awaitEachServer() throws IOException, InterruptedException {
+        Polling.Condition<IOException> over =
+                () -> !isWithoutExit() || !system.isDue() || system.stuckServer().isEmpty();
+        if (!Polling.until(bound, over)) {
+            addViolation(
+                    "liveness",
+                    "%s has no fault and has not served for %d s, under the faults %s"
+                            .formatted(
+                                    system.stuckServer().orElse("a server"),
+                                    bound.toSeconds(),
+                                    active));
+        }
     }
 
     /// False after any violation.

@@ -4,7 +4,6 @@ import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.wire.rpc.DefragmentRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.MoveLeaderRequest;
 import io.leme.wire.rpc.RangeResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,12 +33,9 @@ final class MaintenanceFaults {
             return Optional.empty();
         }
         FaultyMember next = others.get(random.nextInt(others.size()));
-        var request = MoveLeaderRequest.newBuilder().setTargetID(next.id()).build();
         var calls = new MemberCalls(leader.get());
         return Optional.of(
-                Fault.inBackground(
-                        leader.get() + " to " + next,
-                        () -> calls.call(MaintenanceGrpc.getMoveLeaderMethod(), request)));
+                Fault.inBackground(leader.get() + " to " + next, () -> calls.moveLeaderTo(next)));
     }
 
     Optional<Fault> defragment(RandomGenerator random) {

@@ -3,28 +3,24 @@ package io.leme.bench.verify.fault;
 import io.leme.bench.load.Polling;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.FileDamage;
 import io.leme.bench.verify.cluster.MemberCalls;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// Replaces members, one at a time: healthy ones, and those whose files were damaged.
+/// Replaces members and damages their files, one member at a time.
 final class MembershipFaults {
     /// How long a damaged member that has started may answer clients.
     private static final Duration DAMAGED_SERVICE = Duration.ofSeconds(1);
 
     private static final Duration DAMAGED_START = Duration.ofSeconds(10);
+
+    /// A member may have exited once because it has asked the others during an election.
+    private static final int EXITS_UNTIL_STOPPED = 3;
 
     private final FaultyCluster cluster;
     private final Victims victims;
@@ -56,8 +52,7 @@ final class MembershipFaults {
                 });
     }
 
-    /// The damaged member may refuse to start, end or fail requests, but give no wrong answer. It
-    /// is replaced also if it has not noticed yet, because it could at any later time.
+    /// The damaged member may refuse to start, end or fail requests, but give no wrong answer.
     Optional<Fault> flipBit(Function<FaultyMember, Path> folder, RandomGenerator random)
             throws IOException {
         Optional<FaultyMember> victim = claim(random);
@@ -66,7 +61,7 @@ final class MembershipFaults {
         }
         FaultyMember member = victim.get();
         member.process().kill();
-        Optional<String> place = BitFlip.somewhereIn(folder.apply(member), random);
+        Optional<FileDamage> place = FileDamage.flipAnyBitIn(folder.apply(member), random);
         member.start();
         if (place.isEmpty()) {
             member.release();
@@ -77,15 +72,38 @@ final class MembershipFaults {
                 replacement(
                         member + ", " + place.get(),
                         () -> {
-                            var calls = new MemberCalls(member);
-                            Polling.until(
-                                    DAMAGED_START,
-                                    () -> !member.isAlive() || calls.read(true).isAnswered());
-                            member.process().awaitExit(DAMAGED_SERVICE);
-                            member.process().kill();
-                            change.remove();
-                            change.add();
+                            if (needsReplacement(member, place.get())) {
+                                member.process().kill();
+                                change.remove();
+                                change.add();
+                            } else {
+                                member.release();
+                            }
                         }));
+    }
+
+    /// Waits until the member can read all its data or has stopped, so the fault of one that does
+    /// neither never ends. One that stops without naming a command is left to count as a crash. One
+    /// that has not noticed the damage is replaced, because it could while another is damaged.
+    private boolean needsReplacement(FaultyMember member, FileDamage damage)
+            throws IOException, InterruptedException {
+        var calls = new MemberCalls(member);
+        if (!cluster.settings().store().containsFaults()) {
+            Polling.until(DAMAGED_START, () -> !member.isAlive() || calls.read(true).isAnswered());
+            member.process().awaitExit(DAMAGED_SERVICE);
+            return true;
+        }
+        int exits = 0;
+        while (!calls.read(false).isAnswered() || !calls.hash(0).isAnswered()) {
+            if (!member.isAlive() && cluster.hasConnectedQuorum()) {
+                if (++exits == EXITS_UNTIL_STOPPED) {
+                    return member.namedCommand().isPresent();
+                }
+                member.start();
+            }
+            Thread.sleep(Polling.NORMAL);
+        }
+        return damage.remains();
     }
 
     private Optional<FaultyMember> claim(RandomGenerator random) {
@@ -100,54 +118,5 @@ final class MembershipFaults {
                     work.run();
                     replacing = false;
                 });
-    }
-
-    /// Flips one bit in a file of a stopped member.
-    static final class BitFlip {
-        /// RocksDB's notes for people, and what is written anew at each start.
-        private static final Pattern UNREAD = Pattern.compile("LOG.*|OPTIONS.*|.*\\.(tmp|lock)");
-
-        private BitFlip() {}
-
-        /// @return the file and the place; empty if no file has data
-        static Optional<String> somewhereIn(Path directory, RandomGenerator random)
-                throws IOException {
-            List<Path> files = dataFiles(directory);
-            Collections.shuffle(files, random);
-            for (Path file : files) {
-                byte[] content = Files.readAllBytes(file);
-                int used = withoutPreallocatedEnd(content);
-                if (used > 0) {
-                    int offset = random.nextInt(used);
-                    try (var writable = new RandomAccessFile(file.toFile(), "rwd")) {
-                        writable.seek(offset);
-                        writable.write(content[offset] ^ (1 << random.nextInt(Byte.SIZE)));
-                    }
-                    return Optional.of(
-                            "%s at %d of %d".formatted(file.getFileName(), offset, used));
-                }
-            }
-            return Optional.empty();
-        }
-
-        private static List<Path> dataFiles(Path directory) throws IOException {
-            if (!Files.isDirectory(directory)) {
-                return new ArrayList<>();
-            }
-            try (Stream<Path> all = Files.walk(directory)) {
-                return all.filter(Files::isRegularFile)
-                        .filter(file -> !UNREAD.matcher(file.getFileName().toString()).matches())
-                        .sorted()
-                        .collect(Collectors.toCollection(ArrayList::new));
-            }
-        }
-
-        private static int withoutPreallocatedEnd(byte[] content) {
-            int used = content.length;
-            while (used > 0 && content[used - 1] == 0) {
-                used--;
-            }
-            return used;
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.leme.bench.verify.fault;
 import io.leme.bench.cluster.Link;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -45,6 +46,20 @@ record NetworkFaults(FaultyCluster cluster, Victims victims) {
         return random.nextBoolean()
                 ? cut(one + " to " + others, links(one, others))
                 : cut(others + " to " + one, links(others, one));
+    }
+
+    /// A firewall drops the connections to one member's peer port, or those that it opens. Unlike
+    /// under a cut, requests and responses still pass on the other connections.
+    Optional<Fault> blockPort(RandomGenerator random) throws IOException, InterruptedException {
+        boolean inbound = random.nextBoolean();
+        return victims.affectOne(
+                random,
+                member -> {
+                    List<Link> firewalls =
+                            inbound ? cluster.inbound(member) : cluster.outbound(member);
+                    firewalls.forEach(Link::cut);
+                    return () -> firewalls.forEach(Link::heal);
+                });
     }
 
     /// Each link of one member gets a delay of its own.

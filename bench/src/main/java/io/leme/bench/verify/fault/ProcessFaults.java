@@ -1,12 +1,15 @@
 package io.leme.bench.verify.fault;
 
 import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.bench.verify.cluster.ShiftedClock;
 import io.leme.bench.verify.cluster.StoreUnderTest;
+import io.leme.wire.rpc.StatusResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /// Kills, stops and pauses members, and sets their clocks.
@@ -17,8 +20,34 @@ record ProcessFaults(StoreUnderTest store, Victims victims) {
     /// A member reads the offset of its clock once a second.
     private static final Duration CLOCK_DELAY = Duration.ofMillis(1500);
 
+    /// Bounds the wait for a purge, because other faults may stop all writes.
+    private static final Duration LONGEST_ABSENCE = Duration.ofSeconds(8);
+
+    /// Where the log is short, half of the members stay away until the others have purged it.
     Optional<Fault> kill(RandomGenerator random) throws IOException, InterruptedException {
-        return victims.affectOne(random, ProcessFaults::killUntilRemedy);
+        boolean outlastsPurge = random.nextBoolean() && victims.cluster().settings().purgesOften();
+        return victims.affectOne(random, ProcessFaults::killUntilRemedy)
+                .map(fault -> outlastsPurge ? untilPurge(fault) : fault);
+    }
+
+    private Fault untilPurge(Fault fault) {
+        long purgedAt = lastIndex() + victims.cluster().settings().entriesUntilPurge();
+        BooleanSupplier overdue = fault.lasting(LONGEST_ABSENCE).canEnd();
+        return new Fault(
+                fault.target(),
+                () ->
+                        overdue.getAsBoolean()
+                                || !victims.cluster().hasConnectedQuorum()
+                                || lastIndex() >= purgedAt,
+                fault.remedy());
+    }
+
+    private long lastIndex() {
+        return victims.free().stream()
+                .flatMap(member -> new MemberCalls(member).status().stream())
+                .mapToLong(StatusResponse::getRaftIndex)
+                .max()
+                .orElse(0);
     }
 
     Optional<Fault> killAll() throws IOException, InterruptedException {

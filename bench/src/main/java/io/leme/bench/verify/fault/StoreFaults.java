@@ -67,6 +67,7 @@ public final class StoreFaults {
             case ISOLATION -> network::isolate;
             case PARTITION -> network::partition;
             case ONE_SIDED_CUT -> network::cutOneSide;
+            case BLOCKED_PORT -> network::blockPort;
             case PARTIAL_CUT -> network::cutPartially;
             case DELAY -> network::delay;
             case CONNECTION_RESET -> network::resetConnections;
@@ -83,9 +84,11 @@ public final class StoreFaults {
         };
     }
 
-    /// Whether the faults allow the cluster to serve. The alarm of one full disk stops all writes.
+    /// Whether the faults allow the cluster to serve. In earlier releases, the alarm of one full
+    /// disk stops all writes.
     public boolean allowService() {
-        return !disks.isAnyFull() && cluster.hasConnectedQuorum();
+        return (cluster.settings().store().containsFaults() || !disks.isAnyFull())
+                && cluster.hasConnectedQuorum();
     }
 
     /// The latest complete snapshot.

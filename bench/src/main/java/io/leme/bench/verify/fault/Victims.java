@@ -2,7 +2,6 @@ package io.leme.bench.verify.fault;
 
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.MemberCalls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ record Victims(FaultyCluster cluster) {
     }
 
     Optional<FaultyMember> leader() {
-        return free().stream().filter(member -> new MemberCalls(member).leads()).findFirst();
+        return cluster.leader();
     }
 
     /// The leader, or any of the candidates.

@@ -58,9 +58,9 @@ public record GatewayRound(
                 FaultyClusterSettings.plain(StoreUnderTest.leme(javaOptions, List.of()), MEMBERS);
         try (var cluster = FaultyCluster.start(settings, directory);
                 var closer = new Closer();
-                var changes = new StoreChangeRecorder(urls(cluster))) {
+                var changes = new StoreChangeRecorder(cluster.clientUrls())) {
             var tokens = new Tokens(UUID.randomUUID().toString(), UUID.randomUUID().toString());
-            List<FaultyGateway> gateways = start(urls(cluster), tokens, directory, closer);
+            List<FaultyGateway> gateways = start(cluster.clientUrls(), tokens, directory, closer);
             var random = new SplittableRandom(seed);
             var recording = new GatewayRecording();
             var system =
@@ -128,10 +128,6 @@ public record GatewayRound(
                                 new GatewayCaller(each, http, tokens.administrator, recording),
                                 new GatewayCaller(each, http, tokens.tenant, recording)))
                 .toList();
-    }
-
-    private static List<URI> urls(FaultyCluster cluster) {
-        return cluster.members().stream().map(member -> member.address().clientUrl()).toList();
     }
 
     private void runFaults(

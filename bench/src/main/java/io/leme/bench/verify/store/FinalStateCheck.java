@@ -6,11 +6,9 @@ import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.wire.kv.KeyValue;
-import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseLeasesRequest;
-import io.leme.wire.rpc.MaintenanceGrpc;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -89,9 +87,7 @@ final class FinalStateCheck {
                 .value()
                 .flatMap(all -> {
                     long revision = all.getHeader().getRevision();
-                    return calls.call(
-                                    MaintenanceGrpc.getHashKVMethod(),
-                                    HashKVRequest.getDefaultInstance())
+                    return calls.hash(0)
                             .value()
                             .map(hash ->
                                     new MemberState(

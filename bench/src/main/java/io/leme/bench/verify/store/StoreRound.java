@@ -6,6 +6,7 @@ import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.cluster.CallOutcome;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyClusterSettings;
+import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.bench.verify.cluster.StoreUnderTest;
 import io.leme.bench.verify.fault.FaultKind;
@@ -43,7 +44,7 @@ public record StoreRound(
     private static final List<Integer> ELECTION_MILLIS = List.of(500, 1000);
 
     /// With the smaller ones, a member that was away needs a copy of the state.
-    private static final List<Integer> SNAPSHOT_COUNTS = List.of(100, 1000, 10_000);
+    private static final List<Integer> SNAPSHOT_COUNTS = List.of(50, 200, 10_000);
 
     private static final int RESTORED_SHARE_DIVISOR = 4;
 
@@ -188,6 +189,16 @@ public record StoreRound(
                         .forEach(member -> new MemberCalls(member).disarmSpaceAlarms());
             }
             return recording.servedSince(nanos);
+        }
+
+        @Override
+        public Optional<String> stuckServer() {
+            StoreUnderTest store = cluster.settings().store();
+            return cluster.unaffected().stream()
+                    .filter(_ -> store.containsFaults())
+                    .filter(member -> !new MemberCalls(member).read(false).isAnswered())
+                    .map(FaultyMember::name)
+                    .findFirst();
         }
 
         @Override

@@ -19,6 +19,8 @@ class FaultScheduleTest {
 
     private static final class ScriptedSystem implements SystemUnderFaults {
         private int faults;
+        private boolean hadFault;
+        private Optional<String> stuckAfterFault = Optional.empty();
         private boolean servesUnderFaults = true;
         private boolean dueUnderFaults = true;
         private Optional<String> exitUnderFaults = Optional.empty();
@@ -31,6 +33,11 @@ class FaultScheduleTest {
         @Override
         public boolean servedSince(long nanos) {
             return faults == 0 || servesUnderFaults;
+        }
+
+        @Override
+        public Optional<String> stuckServer() {
+            return stuckAfterFault.filter(_ -> hadFault && faults == 0);
         }
 
         @Override
@@ -47,6 +54,17 @@ class FaultScheduleTest {
                 .extracting(GuaranteeViolation::check)
                 .containsExactly("liveness");
         assertThat(system.faults).isZero();
+    }
+
+    @Test
+    void aServerThatDoesNotReturnViolatesLivenessAlthoughTheOthersServe() throws Exception {
+        system.stuckAfterFault = Optional.of("m1");
+
+        assertThat(run(Duration.ZERO, true).violations())
+                .extracting(GuaranteeViolation::text)
+                .singleElement()
+                .asString()
+                .startsWith("m1 has no fault and has not served");
     }
 
     @Test
@@ -74,6 +92,7 @@ class FaultScheduleTest {
         FaultType.Injector counted =
                 _ -> {
                     system.faults++;
+                    system.hadFault = true;
                     return Optional.of(Fault.of("m1", () -> system.faults--));
                 };
         List<FaultType> types = List.of(new FaultType("a", counted), new FaultType("b", counted));

@@ -43,7 +43,7 @@ class StoreRoundTest {
     void threeMembersKeepTheirPromisesUnderFaultsOfProcessesNetworkAndFiles() throws Exception {
         Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
         kinds.removeAll(NEED_PROGRAMS);
-        // Each of these ends with the replacement of a member, as the flipped bit in the log does.
+        // Each of these takes long, because it starts members, as the flipped bit in the log does.
         kinds.removeAll(
                 List.of(
                         FaultKind.RELEASE_CHANGE,
