@@ -56,6 +56,8 @@ public final class BenchMain {
             case "bench verify" -> new VerifyCommands(line).store();
             case "bench verify gateway" -> new VerifyCommands(line).gateway();
 
+            case "bench verify matrix" -> new VerifyCommands(line).matrix();
+            case "bench verify calm" -> new VerifyCommands(line).calm();
             case "bench certificates" -> {
                 var _ = ClusterCertificates.create(Path.of(line.operands().getFirst()));
                 yield 0;

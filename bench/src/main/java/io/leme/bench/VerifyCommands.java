@@ -7,6 +7,12 @@ import io.leme.bench.verify.cluster.StoreUnderTest;
 import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.gateway.GatewayFaultKind;
 import io.leme.bench.verify.gateway.GatewayRound;
+import io.leme.bench.verify.matrix.CalmRun;
+import io.leme.bench.verify.matrix.FaultMatrix;
+import io.leme.bench.verify.matrix.MatrixFault;
+import io.leme.bench.verify.matrix.MatrixPlan;
+import io.leme.bench.verify.matrix.MatrixReport;
+import io.leme.bench.verify.matrix.VictimRole;
 import io.leme.bench.verify.store.StoreRound;
 import io.leme.bench.verify.store.SwitchRound;
 import io.leme.common.cli.CommandLine;
@@ -20,7 +26,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// Runs `leme bench verify` and `leme bench verify gateway`.
+/// Runs `leme bench verify` and its subcommands.
 record VerifyCommands(CommandLine line) implements BenchCommand {
     private static final Set<Integer> CLUSTER_SIZES = Set.of(1, 3, 5, 7);
     private static final Set<FaultKind> MEMBER_FAULTS =
@@ -66,7 +72,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
 
     private int switches(StoreUnderTest first, List<Integer> sizes)
             throws IOException, InterruptedException {
-        line.exclude("--switches", "--earlier", "--every-kind");
+        line.exclude("--switches", "--earlier", "--leme", "--every-kind");
         int switches = line.number("--switches", 1, 1_000_000);
         StoreUnderTest leme = StoreUnderTest.leme(javaOptions(), line.all("--flag"));
         Set<FaultKind> kinds = possibleKinds(leme);
@@ -100,17 +106,63 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
                 "Leme's gateway and store");
     }
 
+    int matrix() throws IOException, InterruptedException {
+        requireLinux();
+        var plan =
+                new MatrixPlan(
+                        selectedStore(),
+                        javaOptions(),
+                        line.seconds("--hold"),
+                        line.seconds("--bound"),
+                        tempDirectory(),
+                        outputDirectory());
+        List<MatrixFault> faults = line.choices("--faults", MatrixFault.class);
+        List<VictimRole> roles = line.choices("--victims", VictimRole.class);
+        MatrixReport report =
+                new FaultMatrix(plan, System.err::println)
+                        .run(faults.isEmpty() ? List.of(MatrixFault.values()) : faults, roles);
+        String text =
+                plan.store().program().title() + "; " + machine() + "\n\n" + report.markdown();
+        System.out.print(text);
+        write("matrix.md", text);
+        return report.passed() ? 0 : 1;
+    }
+
+    int calm() throws IOException, InterruptedException {
+        requireLinux();
+        var run =
+                new CalmRun(
+                        StoreUnderTest.leme(javaOptions(), line.all("--flag")),
+                        line.seconds("--duration"),
+                        line.number("--busy-loops", 0, 1024),
+                        line.choice("--distant", VictimRole.class),
+                        line.seconds("--round-trip"));
+        return run.run(tempDirectory(), outputDirectory(), System.out::println) ? 0 : 1;
+    }
+
     private StoreUnderTest storeUnderTest() {
-        if (line.isGiven("--etcd") && line.isGiven("--earlier")) {
-            throw new IllegalArgumentException("--earlier and --etcd exclude each other");
-        }
-        if (line.isGiven("--etcd")) {
-            return StoreUnderTest.etcd(Path.of(line.text("--etcd")), line.all("--flag"));
-        }
-        StoreUnderTest leme = StoreUnderTest.leme(javaOptions(), line.all("--flag"));
+        line.exclude("--earlier", "--etcd");
+        StoreUnderTest store = selectedStore();
         return line.path("--earlier")
-                .map(earlier -> leme.beside(ServerProgram.lemeOf(earlier, javaOptions())))
-                .orElse(leme);
+                .map(earlier -> store.beside(ServerProgram.lemeOf(earlier, javaOptions())))
+                .orElse(store);
+    }
+
+    private StoreUnderTest selectedStore() {
+        line.exclude("--leme", "--etcd");
+        List<String> flags = line.all("--flag");
+        if (line.isGiven("--etcd")) {
+            return StoreUnderTest.etcd(Path.of(line.text("--etcd")), flags);
+        }
+        return line.path("--leme")
+                .map(launcher -> StoreUnderTest.lemeOf(launcher, javaOptions(), flags))
+                .orElseGet(() -> StoreUnderTest.leme(javaOptions(), flags));
+    }
+
+    private static void requireLinux() {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw new IllegalStateException("fault injection requires Linux");
+        }
     }
 
     /// A kind that was asked for has to be possible. Others are left out with a note.
@@ -139,9 +191,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
             throw new IllegalArgumentException(
                     "--rate, --duration, --round and --bound must be at least 1");
         }
-        if (!System.getProperty("os.name").equals("Linux")) {
-            throw new IllegalStateException("fault injection requires Linux");
-        }
+        requireLinux();
         long seed =
                 line.isGiven("--seed")
                         ? line.longNumber("--seed")

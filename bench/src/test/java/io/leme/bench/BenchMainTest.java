@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.gateway.GatewayFaultKind;
+import io.leme.bench.verify.matrix.MatrixFault;
 import io.leme.common.cli.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import java.util.List;
@@ -22,6 +23,7 @@ class BenchMainTest {
     @Test
     void theHelpOfVerifyListsEveryFault() {
         assertThat(faultsHelp("verify")).contains(names(FaultKind.values()));
+        assertThat(faultsHelp("verify", "matrix")).contains(names(MatrixFault.values()));
         assertThat(faultsHelp("verify", "gateway")).contains(names(GatewayFaultKind.values()));
     }
 

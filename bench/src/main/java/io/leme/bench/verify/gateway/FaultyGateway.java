@@ -17,7 +17,7 @@ import java.util.List;
 /// A gateway that reaches each member over a link of its own.
 ///
 /// A fault *claims* the gateway while it keeps it from working. Used by one thread.
-final class FaultyGateway implements AutoCloseable {
+public final class FaultyGateway implements AutoCloseable {
     private final String name;
     private final URI url = URI.create("https://127.0.0.1:" + ServerPorts.next());
     private final List<LinkProxy> proxies = new ArrayList<>();
@@ -28,7 +28,7 @@ final class FaultyGateway implements AutoCloseable {
     /// Starts the gateway, and returns before it is ready.
     ///
     /// @param home its data directory, which has its name
-    FaultyGateway(Path home, List<URI> members, List<String> javaOptions, List<String> flags)
+    public FaultyGateway(Path home, List<URI> members, List<String> javaOptions, List<String> flags)
             throws IOException {
         for (URI member : members) {
             proxies.add(new LinkProxy());
@@ -43,7 +43,7 @@ final class FaultyGateway implements AutoCloseable {
         this.server = LocalApiServer.gateway(home, store, url.getPort(), javaOptions, flags);
     }
 
-    LocalApiServer server() {
+    public LocalApiServer server() {
         return server;
     }
 
@@ -56,7 +56,7 @@ final class FaultyGateway implements AutoCloseable {
     }
 
     /// One for each member, in their order.
-    List<Link> links() {
+    public List<Link> links() {
         return List.copyOf(links);
     }
 

@@ -273,13 +273,14 @@ public final class BenchCommands {
                 Then --etcd is the first source of each round, --members defaults to 1,3,
                 and --duration to no limit.
             * --etcd PROGRAM  Test this etcd binary instead of Leme.
+            --leme PROGRAM  Test another build of Leme, given by its `leme` script.
             --earlier PROGRAM  Mix in members of an earlier release, given by its `leme` script.
             * --members LIST = 3,5,1  Cluster sizes, which the rounds use in turn.
             * --faults LIST  Any of kill, kill-all, shutdown, pause, isolation, partition,
-                one-sided-cut, partial-cut, delay, connection-reset, clock-jump, slow-disk,
-                failed-sync, full-disk, power-cut, bit-flip-in-log, bit-flip-in-state,
-                member-change, leader-move, defragmentation, snapshot, release-change
-                (default: all that this machine supports).
+                one-sided-cut, blocked-port, partial-cut, delay, connection-reset, clock-jump,
+                slow-disk, failed-sync, full-disk, power-cut, bit-flip-in-log,
+                bit-flip-in-state, member-change, leader-move, defragmentation, snapshot,
+                release-change (default: all that this machine supports).
             --every-kind  Continue each round until every kind of fault has occurred.
             --rate N = 500  Maximum requests per second.
             --flag FLAG  Additional flag for the members; repeatable.
@@ -296,6 +297,41 @@ public final class BenchCommands {
             * --member-faults = true  Also kill, pause and isolate members of the store.
             ! --no-member-faults  The opposite.
             --rate N = 200  Maximum requests per second.
+            """;
+
+    private static final String VERIFY_MATRIX =
+            """
+            Gives one of three members one fault at a time, under writes, a watch, a lease
+            and a gateway. Clients must be served within 10 s, at no more than twice their
+            usual median, and lose nothing. Afterwards each member must be whole or name the
+            command that it needs. Writes matrix.md, and exits with 1 after a miss.
+            $ leme bench verify matrix --faults hung-sync,flipped-table --victims leader
+            * --faults LIST  Any of kill, pause, slow-sync, hung-sync, hung-read, io-error,
+                full-disk, blocked-inbound, blocked-outbound, flipped-log, cut-log,
+                missing-log, flipped-vote, cut-vote, missing-vote, flipped-table, cut-table,
+                missing-table, flipped-manifest, cut-manifest, missing-manifest (default: all).
+            * --victims LIST = leader,follower  Roles of the member that gets the fault.
+            * --etcd PROGRAM  Test this etcd binary, of version 3.6 or later, instead of Leme.
+            --leme PROGRAM  Test the store of another build of Leme, given by its `leme` script.
+            --hold DURATION = 5s  Least time for which a fault lasts.
+            --bound DURATION = 45s  Time after a fault within which the members must be whole.
+            --flag FLAG  Additional flag for the members; repeatable.
+            --java-opts OPTIONS = -XX:TieredStopAtLevel=1  JVM options for the servers.
+            * --output-dir --output DIR = leme-bench-verify  Directory for the table and logs.
+            """;
+
+    private static final String VERIFY_CALM =
+            """
+            Saturates three healthy members with puts, beside busy loops and with one member
+            far away. Exits with 1 if the leader changes, or a member steps aside, repairs
+            itself or exits.
+            $ leme bench verify calm --duration 1m --distant leader
+            * --duration DURATION = 10m  Length of the load.
+            * --busy-loops N = 2  Threads that compete for the processors.
+            * --round-trip DURATION = 40ms  Round trip between the distant member and the others.
+            * --distant leader|follower = follower  Role of the distant member.
+            --flag FLAG  Additional flag for the members; repeatable.
+            --output-dir --output DIR = leme-bench-verify  Directory for the logs.
             """;
 
     private static final String CAMPAIGN =
@@ -377,7 +413,15 @@ public final class BenchCommands {
                             new CommandSpec(
                                     "bench verify gateway",
                                     "Test the gateway's consistency under faults",
-                                    VERIFY_GATEWAY + CAMPAIGN + TEMP_DIR)),
+                                    VERIFY_GATEWAY + CAMPAIGN + TEMP_DIR),
+                            new CommandSpec(
+                                    "bench verify matrix",
+                                    "Measure service under each fault of one member",
+                                    VERIFY_MATRIX + TEMP_DIR),
+                            new CommandSpec(
+                                    "bench verify calm",
+                                    "Test that load is not taken for a fault",
+                                    VERIFY_CALM + SERVERS)),
                     new CommandSpec("bench jmh [ARG...]", "Run the microbenchmarks", JMH),
                     new CommandSpec("bench ceiling [-FLAG...]", "Run a no-op etcd server", CEILING),
                     new CommandSpec(

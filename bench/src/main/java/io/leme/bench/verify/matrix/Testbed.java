@@ -1,0 +1,186 @@
+package io.leme.bench.verify.matrix;
+
+import com.google.protobuf.ByteString;
+import io.leme.bench.cluster.Link;
+import io.leme.bench.cluster.Startup;
+import io.leme.bench.load.Polling;
+import io.leme.bench.verify.cluster.FaultyCluster;
+import io.leme.bench.verify.cluster.FaultyClusterSettings;
+import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.MemberCalls;
+import io.leme.bench.verify.cluster.StoreUnderTest;
+import io.leme.bench.verify.gateway.FaultyGateway;
+import io.leme.common.lifecycle.Closer;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+/// Three members and a gateway, and the keys that they have acknowledged in all their cells.
+final class Testbed implements AutoCloseable {
+    /// Small, so that a cell can afford the writes for a flush and a purge.
+    private static final int SNAPSHOT_COUNT = 200;
+
+    private static final int WARM_UP_REQUESTS = 200;
+    private static final int LOCATING_READS = 8;
+
+    private final MatrixPlan plan;
+    private final Closer closer;
+    private final FaultyCluster cluster;
+    private final FaultyGateway gateway;
+    private final ConfigMapRequests configMaps;
+    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
+    private final AtomicLong names = new AtomicLong();
+
+    private Testbed(MatrixPlan plan, boolean diskImages, Path directory, Closer closer)
+            throws IOException, InterruptedException {
+        this.plan = plan;
+        this.closer = closer;
+        StoreUnderTest store =
+                plan.isEtcd()
+                        ? plan.store().with("--snapshot-catchup-entries=" + SNAPSHOT_COUNT / 2)
+                        : plan.store();
+        var settings =
+                new FaultyClusterSettings(
+                        store, 3, Duration.ofSeconds(1), SNAPSHOT_COUNT, diskImages, false);
+        cluster = closer.add(FaultyCluster.start(settings, directory));
+        gateway =
+                closer.add(
+                        new FaultyGateway(
+                                directory.resolve("gateway"),
+                                cluster.clientUrls(),
+                                plan.javaOptions(),
+                                List.of()));
+        configMaps = closer.add(new ConfigMapRequests(gateway.server().awaitReady().endpoint()));
+    }
+
+    static Testbed start(MatrixPlan plan, boolean diskImages, Path directory)
+            throws IOException, InterruptedException {
+        return Startup.run(closer -> new Testbed(plan, diskImages, directory, closer).warmUp());
+    }
+
+    /// Without it, the first cell would be compared with the medians of interpreted code.
+    private Testbed warmUp() throws IOException, InterruptedException {
+        for (int i = 0; i < WARM_UP_REQUESTS; i++) {
+            require("the gateway does not serve", this::createAndList);
+        }
+        return this;
+    }
+
+    /// Whether the gateway creates a config map, and then lists it.
+    boolean createAndList() throws InterruptedException {
+        String name = uniqueName();
+        Optional<String> key = configMaps.create(name);
+        key.ifPresent(this::acknowledge);
+        return key.isPresent() && configMaps.isListed(name);
+    }
+
+    MatrixPlan plan() {
+        return plan;
+    }
+
+    FaultyCluster cluster() {
+        return cluster;
+    }
+
+    String uniqueName() {
+        return "n" + names.incrementAndGet();
+    }
+
+    void acknowledge(String key) {
+        acknowledged.add(key);
+    }
+
+    /// The number of acknowledged keys that a member lacks.
+    int lostKeys(FaultyMember member) throws IOException, InterruptedException {
+        var lost = new HashSet<>(acknowledged);
+        ByteString all = ByteString.copyFromUtf8("\0");
+        var request =
+                RangeRequest.newBuilder().setKey(all).setRangeEnd(all).setKeysOnly(true).build();
+        require(
+                member + " does not list its keys",
+                () -> {
+                    var listed =
+                            new MemberCalls(member).call(KVGrpc.getRangeMethod(), request).value();
+                    listed.ifPresent(range ->
+                            range.getKvsList()
+                                    .forEach(kv -> lost.remove(kv.getKey().toStringUtf8())));
+                    return listed.isPresent();
+                });
+        return lost.size();
+    }
+
+    /// The member to which the gateway sends its requests, judged by the bytes of some reads.
+    FaultyMember memberOfGateway() throws InterruptedException {
+        List<Link> links = gateway.links();
+        long[] before = links.stream().mapToLong(Link::passedBytes).toArray();
+        for (int i = 0; i < LOCATING_READS; i++) {
+            configMaps.readNamespace();
+        }
+        int busiest =
+                IntStream.range(0, links.size())
+                        .boxed()
+                        .max(Comparator.comparingLong(i -> links.get(i).passedBytes() - before[i]))
+                        .orElseThrow();
+        return cluster.members().get(busiest);
+    }
+
+    boolean hasRole(FaultyMember member, VictimRole role) {
+        return cluster.leader()
+                .filter(leader -> leader.equals(member) == (role == VictimRole.LEADER))
+                .isPresent();
+    }
+
+    /// Moves the leadership to or from a member, if necessary.
+    void assign(FaultyMember member, VictimRole role) throws IOException, InterruptedException {
+        FaultyMember next = role == VictimRole.LEADER ? member : cluster.others(member).getFirst();
+        require(
+                member + " does not become a " + role,
+                () -> {
+                    if (hasRole(member, role)) {
+                        return true;
+                    }
+                    cluster.leader()
+                            .ifPresent(leader -> new MemberCalls(leader).moveLeaderTo(next));
+                    return false;
+                });
+    }
+
+    /// Appends enough entries for the members to flush their state and purge their log.
+    void advanceLog(FaultyMember through) throws IOException, InterruptedException {
+        for (int i = 0; i < cluster.settings().entriesUntilPurge(); i++) {
+            put(through, "filler", ByteString.EMPTY);
+        }
+    }
+
+    /// Repeats a put until it succeeds.
+    void put(FaultyMember through, String key, ByteString value)
+            throws IOException, InterruptedException {
+        require(
+                through + " takes no write",
+                () -> new MemberCalls(through).put(key, value).isAnswered());
+        acknowledge(key);
+    }
+
+    /// @throws IOException with that text, if the condition does not hold within the plan's bound
+    void require(String otherwise, Polling.Condition<IOException> condition)
+            throws IOException, InterruptedException {
+        if (!Polling.until(plan.bound(), condition)) {
+            throw new IOException(otherwise);
+        }
+    }
+
+    @Override
+    public void close() {
+        closer.close();
+    }
+}
