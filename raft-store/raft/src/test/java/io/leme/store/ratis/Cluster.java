@@ -140,6 +140,11 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /// For tests in other packages that open their own nodes.
+    public static RaftServer.Division divisionOf(RatisNode node) {
+        return node.division();
+    }
+
     public List<Integer> members() {
         return IntStream.range(1, ports.length).boxed().toList();
     }
