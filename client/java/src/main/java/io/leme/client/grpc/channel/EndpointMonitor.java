@@ -1,6 +1,6 @@
 package io.leme.client.grpc.channel;
 
-import io.leme.client.grpc.channel.OutlierDetection.Standing;
+import io.leme.client.grpc.channel.OutlierDetection.EndpointStanding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -37,7 +37,7 @@ final class EndpointMonitor {
 
     void check() {
         long now = nanoTime.getAsLong();
-        List<Standing> standings =
+        List<EndpointStanding> standings =
                 members.stream().map(member -> outliers.judge(member.index(), now)).toList();
         // Before any call is ended, so that it continues on a member in use.
         members.forEach(this::publish);
@@ -65,12 +65,12 @@ final class EndpointMonitor {
         member.setAvoided(avoided);
     }
 
-    private static void enforce(Standing standing, OpenCalls calls) {
+    private static void enforce(EndpointStanding standing, OpenCalls calls) {
         calls.countCheck();
-        if (standing == Standing.SLOW || standing == Standing.STALLED) {
+        if (standing == EndpointStanding.SLOW || standing == EndpointStanding.STALLED) {
             calls.moveStreams();
         }
-        if (standing == Standing.STALLED) {
+        if (standing == EndpointStanding.STALLED) {
             calls.abandonRequests();
         }
     }

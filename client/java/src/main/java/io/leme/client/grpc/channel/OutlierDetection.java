@@ -22,7 +22,7 @@ final class OutlierDetection {
 
     private final List<Probation> members;
 
-    enum Standing {
+    enum EndpointStanding {
         IN_USE,
         /// Gets no new calls, until it has kept up for long enough.
         ON_PROBATION,
@@ -59,7 +59,7 @@ final class OutlierDetection {
     /// Updates the standing of a member. If it stalls, and only avoided members do better, one of
     /// them is taken back early. Slowness is no reason for that, because it may come from this
     /// client's own load, which would follow it from member to member.
-    Standing judge(int member, long now) {
+    EndpointStanding judge(int member, long now) {
         Probation probation = members.get(member);
         List<Integer> better = all().filter(other -> isBehind(member, other, now)).boxed().toList();
         List<Integer> farBetter =
@@ -71,12 +71,12 @@ final class OutlierDetection {
         }
         if (!better.stream().allMatch(this::isAvoided)) {
             probation.begin();
-            return farBetter.isEmpty() ? Standing.SLOW : Standing.STALLED;
+            return farBetter.isEmpty() ? EndpointStanding.SLOW : EndpointStanding.STALLED;
         }
         if (probation.isServed() && !hasLost(member, now)) {
             probation.avoided = false;
         }
-        return probation.avoided ? Standing.ON_PROBATION : Standing.IN_USE;
+        return probation.avoided ? EndpointStanding.ON_PROBATION : EndpointStanding.IN_USE;
     }
 
     /// Whether `member` has lost enough rounds to `other` since it last won one, including the last

@@ -1,17 +1,17 @@
 package io.leme.client.grpc.channel;
 
+import static io.leme.client.grpc.channel.OutlierDetection.EndpointStanding.IN_USE;
+import static io.leme.client.grpc.channel.OutlierDetection.EndpointStanding.ON_PROBATION;
+import static io.leme.client.grpc.channel.OutlierDetection.EndpointStanding.SLOW;
+import static io.leme.client.grpc.channel.OutlierDetection.EndpointStanding.STALLED;
 import static io.leme.client.grpc.channel.OutlierDetection.LOSSES_TO_LEAVE;
 import static io.leme.client.grpc.channel.OutlierDetection.MAX_PROBATION_ROUNDS;
 import static io.leme.client.grpc.channel.OutlierDetection.MIN_PROBATION_ROUNDS;
-import static io.leme.client.grpc.channel.OutlierDetection.Standing.IN_USE;
-import static io.leme.client.grpc.channel.OutlierDetection.Standing.ON_PROBATION;
-import static io.leme.client.grpc.channel.OutlierDetection.Standing.SLOW;
-import static io.leme.client.grpc.channel.OutlierDetection.Standing.STALLED;
 import static io.leme.client.grpc.channel.OutlierDetection.WINDOW_ROUNDS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.client.grpc.channel.OutlierDetection.Standing;
+import io.leme.client.grpc.channel.OutlierDetection.EndpointStanding;
 import io.leme.client.grpc.channel.ProbeRound.Ending;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -105,8 +105,8 @@ class OutlierDetectionTest {
     }
 
     /// The standings after rounds in which the members take these times.
-    private List<Standing> rounds(int count, long... millis) {
-        List<Standing> standings = List.of();
+    private List<EndpointStanding> rounds(int count, long... millis) {
+        List<EndpointStanding> standings = List.of();
         for (int i = 0; i < count; i++) {
             ProbeRound round = outliers.startRound(now);
             for (int member = 0; member < millis.length; member++) {
