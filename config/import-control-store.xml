@@ -252,6 +252,8 @@
       <allow pkg="com.google.crypto.tink"/>
       <!-- Its other classes are used through Zstandard, which says why. -->
       <allow class="com.github.luben.zstd.util.ZstdVersion"/>
+      <allow class="io.leme.store.storage.CorruptionException"/>
+      <allow class="io.leme.store.storage.StorageException"/>
       <allow pkg="io.leme.store.consensus"/>
       <allow pkg="io.leme.store.storage.files"/>
       <allow pkg="io.leme.store.archive.format"/>

@@ -26,6 +26,22 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} changes of leadership in 15 minutes: members are short of processor time, or the network fails"
+      - alert: LemeStoreMemberSick
+        expr: max_over_time(leme_store_sick{job="leme-store"}[1m]) == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is sick ({{ $labels.part }}): its log says why"
+      - alert: LemeStoreRepaired
+        expr: increase(leme_store_repairs_total{job="leme-store"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has replaced damaged data: check its disk"
+      - alert: LemeStoreScrubFails
+        expr: increase(leme_store_scrub_failures_total{job="leme-store"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} could not read its files to check them"
       - alert: LemeStoreSlowDisk
         expr: histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket{job="leme-store"}[5m])) > 0.5
         for: 10m

@@ -101,8 +101,14 @@ public final class StoreMain {
         StopSignals.onExit("stop", () -> stop(resources));
         // As in etcd, a member is ready when its cluster has a quorum and has applied its URLs.
         systemd.status("waiting for a leader");
-        var _ = server.ready().thenRun(() -> systemd.ready("serving client requests"));
+        var _ = server.ready().thenRun(() -> reportReady(server, systemd));
         var _ = server.removed().thenRunAsync(() -> System.exit(0));
+    }
+
+    private static void reportReady(StoreServer server, SystemdNotifier systemd) {
+        String serving = "serving client requests";
+        systemd.ready(serving);
+        server.onVerdict(verdict -> systemd.status(verdict.whyAside().orElse(serving)));
     }
 
     private static void logStart(StoreSettings settings) {

@@ -12,6 +12,7 @@ import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
+import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.groupcommit.GroupCommit;
@@ -67,7 +68,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,7 +93,7 @@ public final class StoreServer implements AutoCloseable {
     private final SimpleTokenProvider tokens;
     private final ApplyEventDispatcher events;
     private final MemberPorts ports;
-    private Supplier<Optional<String>> stalls = Optional::empty;
+    private Optional<Health> health = Optional.empty();
 
     /// The data directory, until the peer port is open. A member without data neither campaigns nor
     /// votes before that.
@@ -202,9 +202,14 @@ public final class StoreServer implements AutoCloseable {
         return removed.copy();
     }
 
-    /// Names a part that has had work since the last call and has not advanced, if there is one.
+    /// Names a part that hangs, if there is one.
     public Optional<String> stall() {
-        return stalls.get();
+        return health.flatMap(it -> it.verdict().hung()).map(Health.Part::subject);
+    }
+
+    /// As [Health#onVerdict].
+    public void onVerdict(Consumer<Health.Verdict> listener) {
+        health.orElseThrow().onVerdict(listener);
     }
 
     /// Stops everything in order, within 5 s.
@@ -242,7 +247,7 @@ public final class StoreServer implements AutoCloseable {
         startScrubber(stored.state, log.node, halt);
         ports.open(served.services, log.node, stored.state);
         publish(served.membership, log.proposals, log.node, served.upgrade);
-        stalls = log.node::stall;
+        health = Optional.of(log.node.health());
     }
 
     private StateStage openState(FatalErrorHandler halt) throws IOException {
@@ -330,6 +335,7 @@ public final class StoreServer implements AutoCloseable {
         stored.leases.start(proposals, node.leadership(), tasks);
         // These count events, so they can't wait for the other metrics.
         storeMetrics.consensus(node.leadership(), proposals);
+        storeMetrics.health(node.health());
         node.onSync(storeMetrics.logSyncs());
         return new LogStage(node, clock, proposals);
     }
@@ -354,7 +360,7 @@ public final class StoreServer implements AutoCloseable {
         var services = factory.create(tokens, stored.leases.clock(), stored.hub, tasks);
         events.join(services.maintenanceServices().maintenance().compactions());
         var quota = services.maintenanceServices().quota();
-        resources.add("disk monitor", stored.disks.monitor(state, node.space(), quota, threads));
+        resources.add("disk monitor", stored.disks.monitor(state, node, quota, threads));
         var membership = new MembershipTasks(settings, node, services.members(), state, threads);
         var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
         factory.checkInitialState(services.members());
@@ -367,7 +373,7 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private void exportMetrics(StateStage stored, LogStage log, ClientPort.Services services) {
-        storeMetrics.state(stored.state);
+        storeMetrics.state(stored.state, log.node.health());
         storeMetrics.watches(stored.hub);
         storeMetrics.applied(events.counts());
         storeMetrics.members(services.members()::isLearner);

@@ -143,7 +143,8 @@ class MetricsPageTest {
         String queries = Files.readString(share.resolve(file));
 
         assertThat(
-                        Pattern.compile("((?:etcd|grpc|process)_\\w+?)(_bucket)?\\{")
+                        Pattern.compile(
+                                        "((?:etcd|grpc|process|leme_store(?!_follow))_\\w+?)(_bucket)?\\{")
                                 .matcher(queries)
                                 .results())
                 .map(found -> found.group(1))

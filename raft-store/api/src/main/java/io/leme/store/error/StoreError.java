@@ -108,6 +108,9 @@ public enum StoreError {
     TIMEOUT_CONNECTION_LOST(
             UNAVAILABLE, UNKNOWN_OUTCOME, "request timed out, possibly due to connection lost"),
     UNHEALTHY(UNAVAILABLE, NOT_NOW, "unhealthy cluster"),
+    /// Not in etcd's server. Its Go client repeats a write at the next member only after this text
+    /// (`client/v3/retry.go`), so the request must have had no effect.
+    STEPPED_ASIDE(UNAVAILABLE, NOT_NOW, "", "there is no connection available"),
     CORRUPT(DATA_LOSS, BROKEN, "corrupt cluster"),
 
     /// This and the next three are not in etcd, which can't follow another cluster.
@@ -129,15 +132,17 @@ public enum StoreError {
     private final String text;
 
     StoreError(GrpcCode code, ErrorCategory family, String text) {
-        this.code = code;
-        this.family = family;
-        this.text = PREFIX + text;
+        this(code, family, PREFIX, text);
     }
 
     StoreError(String text) {
-        this.code = UNKNOWN;
-        this.family = BAD_REQUEST;
-        this.text = text;
+        this(UNKNOWN, BAD_REQUEST, "", text);
+    }
+
+    StoreError(GrpcCode code, ErrorCategory family, String prefix, String text) {
+        this.code = code;
+        this.family = family;
+        this.text = prefix + text;
     }
 
     public GrpcCode code() {

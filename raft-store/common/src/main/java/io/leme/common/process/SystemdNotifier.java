@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// variable `NOTIFY_SOCKET` it does nothing, and neither starts a thread nor loads native code.
 ///
 /// Threads: any. Messages are sent in order by a thread of its own, because sending may block. Its
-/// queue holds the few messages of one start and one stop.
+/// queue holds the few messages of one start and one stop, and changes of the status.
 public final class SystemdNotifier {
     private static final long STOP_WAIT_SECONDS = 2;
     private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
@@ -29,6 +29,8 @@ public final class SystemdNotifier {
 
     /// Used by the sender's thread alone.
     private boolean failureLogged;
+
+    private String shownStatus = "";
 
     private volatile Supplier<Optional<String>> stall = Optional::empty;
 
@@ -66,7 +68,7 @@ public final class SystemdNotifier {
 
     /// From now on the watchdog is fed only while `stall` is empty.
     ///
-    /// @param stall names what has not advanced since it was last asked
+    /// @param stall names what hangs
     public void watch(Supplier<Optional<String>> stall) {
         this.stall = stall;
     }
@@ -79,12 +81,16 @@ public final class SystemdNotifier {
     }
 
     /// Sets the line that `systemctl status` shows.
-    public void status(String status) {
-        enqueue(statusLine(status));
+    public synchronized void status(String status) {
+        if (!status.equals(shownStatus)) {
+            shownStatus = status;
+            enqueue(statusLine(status));
+        }
     }
 
     /// Reports that the start is complete, which units of `Type=notify` wait for.
-    public void ready(String status) {
+    public synchronized void ready(String status) {
+        shownStatus = status;
         enqueue("READY=1\n" + statusLine(status));
     }
 

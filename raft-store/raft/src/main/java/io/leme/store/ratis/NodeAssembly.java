@@ -21,6 +21,10 @@ import io.leme.store.ratis.checkpoint.RepairSource;
 import io.leme.store.ratis.config.RatisProperties;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Retention;
+import io.leme.store.ratis.health.HealthExchange;
+import io.leme.store.ratis.health.HealthMonitor;
+import io.leme.store.ratis.health.Stalls;
+import io.leme.store.ratis.health.SyncTimes;
 import io.leme.store.ratis.leadership.ElectionTimeout;
 import io.leme.store.ratis.leadership.FollowerObserver;
 import io.leme.store.ratis.leadership.LeadershipConfirmation;
@@ -30,6 +34,8 @@ import io.leme.store.ratis.leadership.QuorumWatchdog;
 import io.leme.store.ratis.leadership.RaftClock;
 import io.leme.store.ratis.leadership.RatisLeadership;
 import io.leme.store.ratis.leadership.RoundTrips;
+import io.leme.store.ratis.leadership.SchedulingDelay;
+import io.leme.store.ratis.leadership.SickLeader;
 import io.leme.store.ratis.log.AppliedMarker;
 import io.leme.store.ratis.log.HistoryMarker;
 import io.leme.store.ratis.log.LogInspection;
@@ -48,6 +54,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -82,6 +89,7 @@ final class NodeAssembly {
     final RatisPeerCalls peerCalls;
     final StartupReplay replay;
     final StateMachineBridge bridge;
+    final HealthMonitor health;
     final List<LongConsumer> syncRecorders = new CopyOnWriteArrayList<>();
 
     volatile BooleanSupplier needsCommitsAtOnce = () -> true;
@@ -101,6 +109,8 @@ final class NodeAssembly {
     private final LeadershipHandover handover;
     private final NetworkDelay network;
     private final QuorumWatchdog quorum;
+    private final SickLeader sickLeader;
+    private final SchedulingDelay scheduling;
     private final PeerActivity activity;
     private final EntrySizeLimits entrySizes;
 
@@ -156,7 +166,9 @@ final class NodeAssembly {
         } else {
             bridge.beforeLogFlush(new UnsyncedLog(server.division()));
         }
-        handover = new LeadershipHandover(server.division(), observer, electionTimeout);
+        handover =
+                new LeadershipHandover(
+                        server.division(), observer, electionTimeout, this::isHealthy);
         leadership =
                 new RatisLeadership(
                         settings.self(), server.division(), observer, applied::index, handover);
@@ -164,7 +176,10 @@ final class NodeAssembly {
         network = newNetworkDelay();
         readIndex = newReadIndex();
         log = newLog();
-        quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
+        quorum = new QuorumWatchdog(server.division(), observer, clock, timeout);
+        scheduling = new SchedulingDelay(tickLength(), ticker.nanos());
+        health = newHealthMonitor(electionTimeout, electionTicker);
+        sickLeader = new SickLeader(leadership, health::verdict, quorum::resign, clock, timeout);
     }
 
     LogVerification newVerification() {
@@ -181,8 +196,13 @@ final class NodeAssembly {
         return new RatisCommittedLog(settings.segments(), bridge);
     }
 
-    StallDetector newStallDetector() {
-        return StallDetector.of(server.division(), threads, applied::index);
+    private HealthMonitor newHealthMonitor(Duration electionTimeout, Ticker electionTicker) {
+        var exchange = new HealthExchange(leadership, membership, voter, channels, clock, timeout);
+        service.serve(HealthExchange.KIND, exchange::answer);
+        var syncs = new SyncTimes(settings, ticker);
+        syncRecorders.add(syncs::record);
+        return new HealthMonitor(
+                electionTimeout, exchange, syncs, applied::index, scheduling, electionTicker);
     }
 
     private StateMachineBridge newBridge(
@@ -243,6 +263,10 @@ final class NodeAssembly {
         }
     }
 
+    private boolean isHealthy(long member) {
+        return health.isHealthy(member);
+    }
+
     private int memberCount() {
         RaftConfiguration configuration = server.division().getRaftConf();
         return configuration.getCurrentPeers().size()
@@ -266,13 +290,16 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.installElectionTimers(clock, timeout, voter, () -> true);
+        server.installElectionTimers(clock, timeout, voter, () -> !health.verdict().aside());
         server.start(observer, marker, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
         service.serve(RepairSource.KIND, _ -> RepairSource.answer(readIndex, server.division()));
         every(tickLength(), threads.ticks(), this::checkLeadership);
         every(tickLength(), threads.timer(), this::checkCallers);
+        List<Executor> watched = List.of(threads.ticks(), threads.timer(), this::afterReading);
+        health.watch(Stalls.of(server.division(), applied::index, watched, threads.completions()));
+        every(health.round(), threads.health(), health::check);
     }
 
     /// The reverse of [#start]. The leadership is transferred while everything still runs.
@@ -298,9 +325,12 @@ final class NodeAssembly {
 
     private void checkLeadership() {
         clock.tick();
+        scheduling.tick(ticker.nanos());
+        timeout.allowFor(scheduling);
         timeout.check();
         server.check();
         quorum.check();
+        sickLeader.check();
     }
 
     private void checkCallers() {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// @param serving that of incoming ones. With enough processors it is a second thread, so that a
 ///   leader sends heartbeats (outgoing) and checkpoints (incoming) on different threads.
 /// @param ticks the periodic checks of the leadership: nothing that clients wait for delays them
+/// @param health the rounds of the judgment of health
 /// @param timer retries and events: short tasks only
 /// @param completions continuations of callers, and other tasks that may block: a thread each
 /// @param slow flushes and checkpoints, one after the other
@@ -21,6 +22,7 @@ record RaftThreads(
         PeerEventLoop calling,
         PeerEventLoop serving,
         ScheduledExecutorService ticks,
+        ScheduledExecutorService health,
         ScheduledExecutorService timer,
         ExecutorService completions,
         ExecutorService slow)
@@ -36,6 +38,7 @@ record RaftThreads(
                 calling,
                 twoLoops ? new PeerEventLoop(electionTimeout) : calling,
                 scheduler("raft-tick-" + member),
+                scheduler("raft-health-" + member),
                 scheduler("raft-timer-" + member),
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("raft-completion-", 0).factory()),
@@ -59,6 +62,7 @@ record RaftThreads(
 
     @Override
     public void close() {
+        health.shutdownNow();
         ticks.shutdownNow();
         timer.shutdownNow();
         slow.shutdown();

@@ -4,6 +4,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.FatalErrorHandler;
+import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
@@ -22,19 +23,16 @@ import io.leme.store.ratis.peer.PeerTraffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.RatisInternals;
-import org.jspecify.annotations.Nullable;
 
 /// The replicated log of one member, running. It drives a [ReplicatedState], which is opened before
 /// the log and closed after it.
 public final class RatisNode implements AutoCloseable {
     private final NodeAssembly assembly;
-    private @Nullable StallDetector stalls;
 
     private RatisNode(NodeAssembly assembly) {
         this.assembly = assembly;
@@ -154,15 +152,8 @@ public final class RatisNode implements AutoCloseable {
         return assembly.channels.traffic();
     }
 
-    /// Names a part that has had work since the last call and has not advanced, if there is one.
-    public synchronized Optional<String> stall() {
-        if (assembly.server.isClosing()) {
-            return Optional.empty();
-        }
-        if (stalls == null) {
-            stalls = assembly.newStallDetector();
-        }
-        return stalls.look();
+    public Health health() {
+        return assembly.health;
     }
 
     /// The addresses of the peer port, with the ports that were chosen for port 0.

@@ -5,12 +5,14 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.Health.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -104,9 +106,11 @@ class IsolationTest {
             eventually(
                     "it is in the log", () -> node.division().getRaftLog().getNextIndex() > next);
 
-            var _ = node.log().stall();
-
-            eventually("nothing hangs", () -> node.log().stall().isEmpty());
+            List<Verdict> verdicts = new CopyOnWriteArrayList<>();
+            node.log().health().onVerdict(verdicts::add);
+            cluster.passTimeUntil(
+                    "nothing hangs after more rounds than a hang takes",
+                    () -> verdicts.size() > 7 && verdicts.getLast().equals(Verdict.ALONE));
             cluster.heal(node.member());
         }
     }

@@ -10,6 +10,7 @@ import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberSettings.Listeners;
 import io.leme.store.config.MemberSettings.Urls;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.CommonName;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
@@ -29,8 +30,8 @@ import io.leme.store.service.LeaseOperations;
 import io.leme.store.service.UsersAndRoles;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.maintenance.Alarms;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.leme.store.service.maintenance.MaintenanceOperations;
-import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.telemetry.Metrics;
@@ -67,6 +68,7 @@ public final class ClientPort implements AutoCloseable {
     private final List<LoopbackServer> loopbacks = new CopyOnWriteArrayList<>();
     private final List<ServerServiceDefinition> definitions;
     private final CallTraffic traffic;
+    private final List<PortNegotiator> grpcSockets = new CopyOnWriteArrayList<>();
     private final List<ServerInterceptor> commonInterceptors;
     private BoundUrls urls = new BoundUrls(List.of(), List.of(), List.of());
 
@@ -79,7 +81,7 @@ public final class ClientPort implements AutoCloseable {
             LeaseOperations leases,
             Members members,
             MaintenanceServices maintenanceServices,
-            MemberHealth health,
+            HealthChecks health,
             WatchHub watches,
             UsersAndRoles accounts,
             CallerAuthenticator callers,
@@ -147,7 +149,15 @@ public final class ClientPort implements AutoCloseable {
                 environment.ticker(),
                 STREAM_CHECK_INTERVAL,
                 port.streams::check);
+        environment.health().onVerdict(port.newDrain());
         return port;
+    }
+
+    private ClientDrain newDrain() {
+        return new ClientDrain(
+                () -> grpcSockets.stream().flatMap(PortNegotiator::http2Connections).toList(),
+                () -> streams.endAll(StoreError.STEPPED_ASIDE),
+                grpc.healthStatus());
     }
 
     private void listen() {
@@ -203,13 +213,14 @@ public final class ClientPort implements AutoCloseable {
                 "--listen-client-urls",
                 wanted,
                 (builder, schemes) -> {
+                    var negotiator =
+                            new PortNegotiator(schemes, endpoints, traffic, unary, limits, clients);
+                    grpcSockets.add(negotiator);
                     guarded.forEach(builder::addService);
                     interceptors.forEach(builder::intercept);
                     builder.addStreamTracerFactory(traffic)
                             .maxInboundMessageSize(limits.maxMessageBytes())
-                            .protocolNegotiator(
-                                    new PortNegotiator(
-                                            schemes, endpoints, traffic, unary, limits, clients));
+                            .protocolNegotiator(negotiator);
                 });
     }
 
@@ -234,7 +245,7 @@ public final class ClientPort implements AutoCloseable {
         return new HttpEndpoints(
                 services.health(),
                 environment.metrics()::scrape,
-                environment.reads(),
+                environment.scrapes(),
                 gateway,
                 access);
     }
@@ -276,7 +287,7 @@ public final class ClientPort implements AutoCloseable {
     public void close() {
         // GOAWAY comes first, so that clients open their streams again at another member.
         listeners.shutdown();
-        streams.endAll();
+        streams.endAll(StoreError.STOPPED);
         loopbacks.forEach(LoopbackServer::close);
         listeners.close();
     }

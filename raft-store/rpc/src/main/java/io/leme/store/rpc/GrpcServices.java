@@ -23,6 +23,7 @@ import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.OpenStreams;
 import io.leme.store.rpc.call.RequireLeaderInterceptor;
 import io.leme.store.rpc.call.SoleWriterInterceptor;
+import io.leme.store.rpc.call.StepAsideInterceptor;
 import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.history.HistoryService;
@@ -82,6 +83,7 @@ final class GrpcServices {
 
     private final EventLoopReads eventLoopReads = new EventLoopReads();
     private final CurrentStages current = new CurrentStages();
+    private final HealthStatusManager healthStatus = new HealthStatusManager();
 
     GrpcServices(
             StoreSettings settings,
@@ -94,6 +96,10 @@ final class GrpcServices {
         this.streams = streams;
         this.meter = new TrafficMeter(environment.ticker()::nanos, ThreadLocalRandom::current);
         this.traffic = new TrafficInterceptor(meter, services.callers());
+    }
+
+    HealthStatusManager healthStatus() {
+        return healthStatus;
     }
 
     static int maxMessageBytes(StoreSettings settings) {
@@ -196,7 +202,7 @@ final class GrpcServices {
                         headers),
                 new AuthService(services.accounts(), services.callers(), headers),
                 top(headers),
-                new HealthStatusManager().getHealthService());
+                healthStatus.getHealthService());
     }
 
     /// The services `basic` for calls from locks and elections, which forward the credentials of
@@ -230,6 +236,7 @@ final class GrpcServices {
     LoopbackServer gatewayLoopback(List<ServerServiceDefinition> definitions) {
         List<ServerInterceptor> interceptors = new ArrayList<>();
         interceptors.add(traffic);
+        interceptors.add(new StepAsideInterceptor(environment.health()::verdict));
         interceptors.add(new LearnerInterceptor(services.members()));
         interceptors.add(
                 new AuthInterceptor(services.callers(), (call, metadata) -> Optional.empty()));
@@ -294,6 +301,7 @@ final class GrpcServices {
         List<ServerInterceptor> all = new ArrayList<>();
         all.add(new LearnerInterceptor(services.members()));
         all.add(new RequireLeaderInterceptor(environment.leadership()));
+        all.add(new StepAsideInterceptor(environment.health()::verdict));
         all.add(traffic);
         all.add(metrics);
         environment

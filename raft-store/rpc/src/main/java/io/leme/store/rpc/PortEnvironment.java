@@ -1,6 +1,7 @@
 package io.leme.store.rpc;
 
 import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.groupcommit.CompletionExecutors;
@@ -16,15 +17,18 @@ import java.util.random.RandomGenerator;
 /// The parts of the member that a client port runs on.
 ///
 /// @param reads for work that takes too long for an event loop
+/// @param scrapes renders the metrics, also while reads hang
 /// @param traces present if tracing is enabled
 public record PortEnvironment(
         Leadership leadership,
+        Health health,
         PeerCalls peers,
         ReadViewSource views,
         Metrics metrics,
         ScheduledExecutorService timers,
         CompletionExecutors answers,
         BoundedExecutor reads,
+        BoundedExecutor scrapes,
         RandomGenerator random,
         Optional<CallTracer> traces,
         Ticker ticker,

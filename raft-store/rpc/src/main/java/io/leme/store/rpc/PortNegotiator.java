@@ -34,6 +34,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,8 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     private final ConnectionLimit connections;
     private final ChannelGroup httpConnections =
             new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
+    private final ChannelGroup http2Connections =
+            new DefaultChannelGroup("http2", GlobalEventExecutor.INSTANCE);
 
     /// The connections that a socket takes: without TLS, with TLS, or both.
     record Schemes(boolean plaintext, Optional<SslContext> tls) {}
@@ -97,6 +100,10 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         var _ = httpConnections.close();
     }
 
+    Stream<Channel> http2Connections() {
+        return Stream.of(http2Connections.toArray(new Channel[0]));
+    }
+
     /// Adds gRPC behind the current handler, which then has to remove itself.
     void startGrpc(
             ChannelHandlerContext current,
@@ -129,6 +136,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         channel.pipeline().addAfter(current.name(), null, frames);
         channel.pipeline().addAfter(current.name(), null, new HeaderAdmission(account));
         grpc.handleProtocolNegotiationCompleted(attributes, null);
+        http2Connections.add(channel);
     }
 
     /// Adds the HTTP/1.1 handlers behind the current one, and releases the connection from gRPC.

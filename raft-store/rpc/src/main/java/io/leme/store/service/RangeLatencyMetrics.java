@@ -17,12 +17,22 @@ public final class RangeLatencyMetrics {
     private final Histogram done = new Histogram(FIRST_SECONDS, BUCKETS);
     private final Histogram failed = new Histogram(FIRST_SECONDS, BUCKETS);
     private final LongAdder slow = new LongAdder();
+    private final LongAdder storageFailures = new LongAdder();
 
     void read(boolean success, long nanos) {
         (success ? done : failed).recordNanos(nanos);
         if (nanos > SLOW_NANOS) {
             slow.increment();
         }
+    }
+
+    void storageFailed() {
+        storageFailures.increment();
+    }
+
+    /// The number of reads that the storage has failed, and not their request.
+    public long storageFailures() {
+        return storageFailures.sum();
     }
 
     /// The durations of successful and of failed reads.

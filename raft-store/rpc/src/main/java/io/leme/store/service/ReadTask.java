@@ -6,6 +6,7 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.storage.NotInMemoryException;
+import io.leme.store.storage.StorageException;
 import io.leme.store.telemetry.CallStages;
 import io.leme.store.telemetry.StageRecorder;
 import java.util.List;
@@ -91,6 +92,9 @@ final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageR
             throw onDisk;
         } catch (RuntimeException failure) {
             times.read(false, ticker.nanos() - startedNanos);
+            if (failure instanceof StorageException) {
+                times.storageFailed();
+            }
             completeExceptionally(failure);
         }
     }

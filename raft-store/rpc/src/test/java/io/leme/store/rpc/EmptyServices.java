@@ -9,6 +9,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.leme.store.command.Alarm;
+import io.leme.store.consensus.Health.Verdict;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -18,7 +19,7 @@ import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.service.AppointedLeadership;
 import io.leme.store.service.BoundedExecutor;
-import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.service.maintenance.HealthChecks;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
@@ -40,15 +41,17 @@ public final class EmptyServices extends io.grpc.Channel {
                 new HttpAccessRules(true, Set.of(), Set.of()));
     }
 
-    private static MemberHealth stoppingMember() {
+    private static HealthChecks stoppingMember() {
         ReadViewSource views =
                 () -> {
                     throw new StoreErrorException(StoreError.STOPPED);
                 };
         var state =
-                new MemberHealth.MemberState(
-                        () -> List.of(new Alarm(1, Alarm.Kind.NO_SPACE)), () -> false);
-        return new MemberHealth(
+                new HealthChecks.MemberState(
+                        () -> List.of(new Alarm(1, Alarm.Kind.NO_SPACE)),
+                        () -> false,
+                        () -> Verdict.ALONE);
+        return new HealthChecks(
                 new AppointedLeadership(1, 1), new NoQuorum(), views, Duration.ofDays(1), state);
     }
 

@@ -14,7 +14,7 @@ import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.leme.store.telemetry.Metrics;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
@@ -50,7 +50,7 @@ class Http2FrameRouterTest {
         services = LoopbackServer.open(List.of(watches.bindService()), List.of(), 1024);
         HttpEndpoints face =
                 new HttpEndpoints(
-                        new MemberHealth(null, null, null, null, null),
+                        new HealthChecks(null, null, null, null, null),
                         () -> "",
                         null,
                         Optional.of(new JsonGateway(services.channel(), () -> false)),

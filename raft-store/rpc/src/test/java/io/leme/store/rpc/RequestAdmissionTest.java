@@ -23,7 +23,7 @@ import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.leme.store.telemetry.Metrics;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
@@ -61,7 +61,7 @@ class RequestAdmissionTest {
         resources.add("services", services);
         var endpoints =
                 new HttpEndpoints(
-                        new MemberHealth(null, null, null, null, null),
+                        new HealthChecks(null, null, null, null, null),
                         () -> "",
                         null,
                         Optional.of(new JsonGateway(services.channel(), () -> false)),

@@ -21,7 +21,7 @@ import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.leme.store.telemetry.Metrics;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,7 +49,7 @@ class StreamAdmissionTest {
     void open() throws IOException {
         var endpoints =
                 new HttpEndpoints(
-                        new MemberHealth(null, null, null, null, null),
+                        new HealthChecks(null, null, null, null, null),
                         () -> "",
                         null,
                         Optional.empty(),

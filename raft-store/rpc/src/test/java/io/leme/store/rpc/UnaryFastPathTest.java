@@ -28,7 +28,7 @@ import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.leme.store.telemetry.Metrics;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
@@ -76,7 +76,7 @@ class UnaryFastPathTest {
                         service.bindService().getServiceDescriptor(),
                         List.of(service.bindService().getMethod(PUT)));
         UnaryMethods methods = new UnaryMethods(List.of(puts), List.of(lateStart), traffic);
-        MemberHealth health = new MemberHealth(null, null, null, null, null);
+        HealthChecks health = new HealthChecks(null, null, null, null, null);
         HttpEndpoints face =
                 new HttpEndpoints(
                         health,

@@ -2,7 +2,7 @@ package io.leme.store.server;
 
 import io.leme.store.apply.Applier;
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.LogSpace;
+import io.leme.store.ratis.RatisNode;
 import io.leme.store.service.maintenance.DiskMonitor;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.storage.StorageException;
@@ -46,9 +46,10 @@ public record MemberDisks(Path log, List<Volume> volumes) {
 
     /// Watches the free space until the result is closed.
     public PeriodicTasks monitor(
-            Applier state, LogSpace logSpace, SpaceQuota quota, StoreExecutors threads) {
-        var monitor = new DiskMonitor(volumes, state, logSpace, quota, Ticker.SYSTEM);
+            Applier state, RatisNode node, SpaceQuota quota, StoreExecutors threads) {
+        var monitor = new DiskMonitor(volumes, state, node.space(), quota, Ticker.SYSTEM);
         quota.checkDiskWith(monitor::run);
+        node.health().watchSpace(monitor::space);
         var tasks = new PeriodicTasks(threads.disks);
         tasks.submit(monitor::run);
         tasks.schedule(CHECK, monitor::run);

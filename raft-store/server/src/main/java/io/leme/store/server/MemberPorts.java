@@ -83,12 +83,14 @@ public final class MemberPorts {
         PortEnvironment environment =
                 new PortEnvironment(
                         node.leadership(),
+                        node.health(),
                         node.peerCalls(),
                         views,
                         metrics,
                         threads.timers,
                         threads.answers,
                         new BoundedExecutor(threads.reads),
+                        new BoundedExecutor(threads.scrapes),
                         random,
                         traces,
                         Ticker.SYSTEM,

@@ -32,10 +32,10 @@ import io.leme.store.service.maintenance.AutoCompactor;
 import io.leme.store.service.maintenance.AutoDisarmer;
 import io.leme.store.service.maintenance.CompactionHashes;
 import io.leme.store.service.maintenance.CorruptionCheck;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.leme.store.service.maintenance.InitialCorruptionCheck;
 import io.leme.store.service.maintenance.MaintenanceOperations;
 import io.leme.store.service.maintenance.MemberHashes;
-import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.storage.Reader;
@@ -98,18 +98,22 @@ public final class ServiceFactory {
         Members members = members(asCaller);
         follower.ifPresent(it -> leases.wrapRenewals(it::renewer));
         KeyValueOperations local = keyValues(asCaller, node.readIndex());
+        KeyValueOperations current =
+                follower.map(it -> keyValues(asCaller, it.sourceReadIndex())).orElse(local);
+        node.health().watchReads(threads.readers::any, current.times()::storageFailures);
         return new ClientPort.Services(
-                follower.map(it -> keyValues(asCaller, it.sourceReadIndex())).orElse(local),
+                current,
                 local,
                 leases,
                 members,
                 maintenance(asCaller, members, tasks),
-                new MemberHealth(
+                new HealthChecks(
                         node.leadership(),
                         follower.map(Follower::healthReadIndex).orElse(node.readIndex()),
                         state,
                         timeout,
-                        new MemberHealth.MemberState(state::alarms, members::isLearner)),
+                        new HealthChecks.MemberState(
+                                state::alarms, members::isLearner, node.health()::verdict)),
                 hub,
                 new UsersAndRoles(state::auth, asCaller::bound, node.readIndex(), secrets(signed)),
                 callers,
@@ -181,7 +185,12 @@ public final class ServiceFactory {
         long member = settings.member().id();
         Alarms ownAlarms = new Alarms(state::alarms, proposer, node.readIndex());
         SpaceQuota quota =
-                new SpaceQuota(configured.quotaBytes(), state::diskBytes, member, ownAlarms);
+                new SpaceQuota(
+                        configured.quotaBytes(),
+                        state::diskBytes,
+                        member,
+                        ownAlarms,
+                        () -> node.health().verdict().othersHaveRoom());
         tasks.schedule(SIZE_CHECK, quota::measure);
         AutoCompactor compactor =
                 new AutoCompactor(
@@ -194,6 +203,7 @@ public final class ServiceFactory {
         MaintenanceOperations maintenance =
                 new MaintenanceOperations(
                         node.leadership(),
+                        node.health()::verdict,
                         state,
                         alarms,
                         quota,

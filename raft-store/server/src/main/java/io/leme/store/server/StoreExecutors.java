@@ -17,19 +17,25 @@ import java.util.concurrent.TimeUnit;
 /// renewed, to check permissions. `passwords` hashes passwords; it has few threads, because
 /// unauthenticated clients can request that, and a short queue, because each hash takes a tenth of
 /// a second. `history` reads past events for all unsynced watchers, one task at a time. `disks`
-/// measures free space and writes the reserve files, which may block.
+/// measures free space and writes the reserve files, which may block. `scrapes` renders the
+/// metrics, which are needed most when reads hang.
 public final class StoreExecutors implements AutoCloseable {
     private static final int MOST_WAITING_READS = 20_000;
     private static final int MOST_WAITING_PASSWORDS = 100;
+    private static final int MOST_WAITING_SCRAPES = 1_000;
 
     public final ScheduledThreadPoolExecutor timers;
     public final CompletionExecutors answers;
     public final ExecutorService reads;
     final ExecutorService renewalChecks;
     final ExecutorService passwords;
+    final ExecutorService scrapes;
     public final ExecutorService history;
     public final ScheduledThreadPoolExecutor disks;
     private final ExecutorService others;
+
+    /// The threads that read the state for clients.
+    final BlockedThreads readers = new BlockedThreads();
 
     public StoreExecutors() {
         this.timers = new ScheduledThreadPoolExecutor(1, daemon("timers"));
@@ -37,11 +43,18 @@ public final class StoreExecutors implements AutoCloseable {
         this.disks = new ScheduledThreadPoolExecutor(1, daemon("disks"));
         this.others = Executors.newFixedThreadPool(1, daemon("answers"));
         this.answers = new CompletionExecutors(others);
-        this.history = Executors.newFixedThreadPool(1, daemon("watch-history"));
+        this.history = Executors.newFixedThreadPool(1, readers.watching(daemon("watch-history")));
         int processors = Runtime.getRuntime().availableProcessors();
-        this.reads = bounded("reads", Math.max(2, processors), MOST_WAITING_READS);
-        this.renewalChecks = bounded("renewal-checks", 2, MOST_WAITING_READS);
-        this.passwords = bounded("passwords", Math.max(1, processors / 2), MOST_WAITING_PASSWORDS);
+        this.reads =
+                bounded(
+                        readers.watching(daemon("reads")),
+                        Math.max(2, processors),
+                        MOST_WAITING_READS);
+        this.renewalChecks =
+                bounded(readers.watching(daemon("renewal-checks")), 2, MOST_WAITING_READS);
+        this.scrapes = bounded(daemon("scrapes"), 2, MOST_WAITING_SCRAPES);
+        this.passwords =
+                bounded(daemon("passwords"), Math.max(1, processors / 2), MOST_WAITING_PASSWORDS);
     }
 
     @Override
@@ -50,6 +63,7 @@ public final class StoreExecutors implements AutoCloseable {
         reads.shutdownNow();
         renewalChecks.shutdownNow();
         passwords.shutdownNow();
+        scrapes.shutdownNow();
         history.shutdownNow();
         others.shutdown();
         // Waits, because no file may be written when the data directory is unlocked.
@@ -57,14 +71,14 @@ public final class StoreExecutors implements AutoCloseable {
         disks.close();
     }
 
-    private static ExecutorService bounded(String name, int threads, int mostWaiting) {
+    private static ExecutorService bounded(ThreadFactory factory, int threads, int mostWaiting) {
         return new ThreadPoolExecutor(
                 threads,
                 threads,
                 1,
                 TimeUnit.MINUTES,
                 new ArrayBlockingQueue<>(mostWaiting),
-                daemon(name));
+                factory);
     }
 
     private static ThreadFactory daemon(String name) {

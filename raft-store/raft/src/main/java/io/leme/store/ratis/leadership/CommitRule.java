@@ -102,16 +102,6 @@ final class CommitRule {
         }
     }
 
-    /// The last entry that a majority has on disk. It may not be committed yet, because Ratis
-    /// commits no entry before it is also on the leader's disk.
-    static long onMajority(RaftServer.Division division, LeaderTerm term) {
-        RaftConfiguration members = division.getRaftConf();
-        long flushed = division.getRaftLog().getFlushIndex();
-        ToLongFunction<RaftPeerId> last =
-                id -> id.equals(division.getId()) ? flushed : term.matchIndex(id);
-        return onMajority(members, last);
-    }
-
     /// While the members change, a majority of the old and one of the new ones are needed.
     static long onMajority(RaftConfiguration members, ToLongFunction<RaftPeerId> last) {
         long now = onMajority(members.getCurrentPeers(), last);

@@ -40,6 +40,15 @@ public final class ElectionTimeout {
         }
     }
 
+    /// Grows before the first long silence on a machine that lacks processors, because that silence
+    /// would already depose the leader.
+    public void allowFor(SchedulingDelay delay) {
+        double patience = SchedulingDelay.patience(delay.nanos());
+        if (patience > 1) {
+            grow((long) (patience * baseNanos));
+        }
+    }
+
     private synchronized void grow(long needed) {
         if (needed >= nanos * 3 / 4) {
             neededNanos = ticker.nanos();

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.leadership;
 
+import io.leme.store.ratis.config.PeerIds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -25,12 +27,17 @@ public final class LeadershipHandover {
     private final RaftServer.Division division;
     private final FollowerObserver observer;
     private final Duration electionTimeout;
+    private final LongPredicate healthy;
 
     public LeadershipHandover(
-            RaftServer.Division division, FollowerObserver observer, Duration electionTimeout) {
+            RaftServer.Division division,
+            FollowerObserver observer,
+            Duration electionTimeout,
+            LongPredicate healthy) {
         this.division = division;
         this.observer = observer;
         this.electionTimeout = electionTimeout;
+        this.healthy = healthy;
     }
 
     /// Another member as this one sees it.
@@ -66,10 +73,12 @@ public final class LeadershipHandover {
                         () -> LOG.info("leadership not transferred: no other voter responds"));
     }
 
-    /// The best successor among the voters that `mayLead`. Empty if this member doesn't lead, or
-    /// none of them is alive.
+    /// The best successor among the voters that `mayLead`, a healthy one if possible. Empty if this
+    /// member doesn't lead, or none of them is alive.
     Optional<RaftPeerId> successor(Predicate<RaftPeerId> mayLead) {
-        return observer.currentTerm().flatMap(term -> successor(term, mayLead));
+        Predicate<RaftPeerId> preferred = mayLead.and(id -> healthy.test(PeerIds.member(id)));
+        return observer.currentTerm()
+                .flatMap(term -> successor(term, preferred).or(() -> successor(term, mayLead)));
     }
 
     /// Whether this member leads and got no reply of the follower for so long.

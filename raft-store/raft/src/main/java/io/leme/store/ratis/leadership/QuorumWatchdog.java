@@ -2,7 +2,6 @@ package io.leme.store.ratis.leadership;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -14,17 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends the leadership of a member that can no longer commit.
+/// Ends the leadership of a member that has lost its quorum.
 ///
-/// - A leader without replies from a quorum for an election timeout steps down (etcd: CheckQuorum),
-///   or for two if it lacked processors ([LostQuorumDetector]). Ratis 3.3.0 checks only when
-///   nothing else happens, so a leader that is cut off would stay leader for as long as writes
-///   arrive. A new leader has longer to hear its first quorum, because its connections are still
-///   being made, and a leader whose voters have changed has twice the time, because a new voter may
-///   not have been asked yet.
-/// - A leader whose disk stalls for two election timeouts gives the leadership to a member that has
-///   its log. Its heartbeats go on, so nobody would replace it by itself. (etcd's leader sends none
-///   then.)
+/// A leader without replies from a quorum for an election timeout steps down (etcd: CheckQuorum),
+/// or for two if it lacked processors ([LostQuorumDetector]). Ratis 3.3.0 checks only when nothing
+/// else happens, so a leader that is cut off would stay leader for as long as writes arrive. A new
+/// leader has longer to hear its first quorum, because its connections are still being made, and a
+/// leader whose voters have changed has twice the time, because a new voter may not have been asked
+/// yet.
 ///
 /// [#check] is called on every tick by one thread.
 public final class QuorumWatchdog {
@@ -33,8 +29,6 @@ public final class QuorumWatchdog {
 
     private final RaftServer.Division division;
     private final FollowerObserver observer;
-    private final LeadershipHandover handover;
-    private final DiskStallDetector disk;
     private final LostQuorumDetector quorum;
     private final RaftClock clock;
     private final ElectionTimeout timeout;
@@ -47,13 +41,10 @@ public final class QuorumWatchdog {
     public QuorumWatchdog(
             RaftServer.Division division,
             FollowerObserver observer,
-            LeadershipHandover handover,
             RaftClock clock,
             ElectionTimeout timeout) {
         this.division = division;
         this.observer = observer;
-        this.handover = handover;
-        this.disk = new DiskStallDetector(Duration.ofNanos(2 * timeout.nanos()));
         this.quorum = new LostQuorumDetector(timeout);
         this.clock = clock;
         this.timeout = timeout;
@@ -73,25 +64,22 @@ public final class QuorumWatchdog {
                 || term.number() != division.getInfo().getCurrentTerm()
                 || now - excusedUntilNanos < 0
                 || isConnecting(term, configuration)) {
-            disk.reset(now);
             quorum.reset(clock.lostNanos());
             return;
         }
-        boolean stalled =
-                disk.isStalled(
-                        division.getRaftLog().getFlushIndex(),
-                        CommitRule.onMajority(division, term),
-                        now);
         long silence = term.quorumSilenceNanos(configuration, division.getId());
         switch (quorum.check(silence, clock.lostNanos())) {
-            case LOST -> end(term, now, "no quorum answers", Optional.empty());
+            case LOST -> end(term, now, "no quorum answers");
             case ASK_AGAIN -> term.appenders().forEach(LogAppender::triggerHeartbeat);
-            case HAS_QUORUM -> {
-                if (stalled) {
-                    end(term, now, "the disk hangs", handover.successor(voter -> true));
-                }
-            }
+            case HAS_QUORUM -> {}
         }
+    }
+
+    /// Steps down although a quorum answers. Called on the thread of [#check], which repeats the
+    /// request if it fails, because a term that has ended counts no replies.
+    public void resign() {
+        observer.currentTerm()
+                .ifPresent(term -> end(term, clock.nanos(), "no successor takes over"));
     }
 
     private boolean isConnecting(LeaderTerm term, RaftConfiguration configuration) {
@@ -99,7 +87,7 @@ public final class QuorumWatchdog {
                 && !term.hasHeardQuorum(configuration, division.getId());
     }
 
-    private void end(LeaderTerm term, long now, String why, Optional<RaftPeerId> successor) {
+    private void end(LeaderTerm term, long now, String why) {
         if (endedTerm == term && now - endedNanos < STEP_DOWN_TIMEOUT.toNanos()) {
             return;
         }
@@ -109,11 +97,7 @@ public final class QuorumWatchdog {
         endedTerm = term;
         endedNanos = now;
         observer.endTerm(term);
-        successor.ifPresentOrElse(this::transferTo, this::stepDown);
-    }
-
-    private void transferTo(RaftPeerId successor) {
-        var _ = handover.transferTo(successor).run(STEP_DOWN_TIMEOUT);
+        stepDown();
     }
 
     /// Sends a transfer request without a target, because Ratis steps down then.
@@ -130,36 +114,6 @@ public final class QuorumWatchdog {
             var _ = division.getRaftServer().transferLeadershipAsync(toNobody);
         } catch (IOException e) {
             LOG.warn("could not step down yet: {}", e.toString());
-        }
-    }
-
-    /// Detects a stalled disk. A disk is stalled, and not only slow, when nothing new reaches it
-    /// although a majority of members have more on theirs. When all disks are slow, for example
-    /// because members share one, no other leader would do better.
-    ///
-    /// Called by one thread.
-    static final class DiskStallDetector {
-        private final long timeoutNanos;
-        private long lastFlushed;
-        private long progressNanos;
-
-        DiskStallDetector(Duration timeout) {
-            timeoutNanos = timeout.toNanos();
-        }
-
-        /// Begins to watch the disk.
-        void reset(long nowNanos) {
-            progressNanos = nowNanos;
-        }
-
-        /// @param flushed index of the last entry on this disk
-        /// @param onMajority index of the last entry that a majority of members have on theirs
-        boolean isStalled(long flushed, long onMajority, long nowNanos) {
-            if (flushed != lastFlushed || onMajority <= flushed) {
-                lastFlushed = flushed;
-                progressNanos = nowNanos;
-            }
-            return nowNanos - progressNanos > timeoutNanos;
         }
     }
 

@@ -100,7 +100,7 @@ final class CallStream implements StreamListener {
         if (!reply.hasRemaining()) {
             fail(
                     number,
-                    new StreamException(GrpcCode.UNKNOWN, "the call failed on the peer"),
+                    new StreamException(GrpcCode.UNIMPLEMENTED, "the peer did not serve the call"),
                     true);
             return;
         }

@@ -135,6 +135,18 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     /// A call of our own service. Fails with [PeerUnreachableException].
     public CompletableFuture<byte[]> call(
             long member, byte kind, byte[] payload, Duration deadline) {
+        return callUncounted(member, kind, payload, deadline)
+                .whenComplete((_, failure) -> {
+                    if (failure != null) {
+                        traffic.ofKnown(member).ifPresent(PeerCounters::sendingFailed);
+                    }
+                });
+    }
+
+    /// The same for a periodic call that earlier releases don't serve: its failures would set off
+    /// the alert for failed sends.
+    public CompletableFuture<byte[]> callUncounted(
+            long member, byte kind, byte[] payload, Duration deadline) {
         byte[] header = PeerProtocol.header(cluster, kind);
         Optional<CompletableFuture<byte[]>> onShared =
                 payload.length <= MAX_SHARED_BYTES
@@ -142,16 +154,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                                 .call(header, payload, loop.ticker().nanos() + deadline.toNanos())
                         : Optional.empty();
         return onShared.orElseGet(() ->
-                        call(
-                                member,
-                                PeerProtocol.CALL,
-                                OutboundMessage.of(header, payload),
-                                deadline))
-                .whenComplete((_, failure) -> {
-                    if (failure != null) {
-                        traffic.ofKnown(member).ifPresent(PeerCounters::sendingFailed);
-                    }
-                });
+                call(member, PeerProtocol.CALL, OutboundMessage.of(header, payload), deadline));
     }
 
     /// A call with one request and one reply. Fails with [PeerUnreachableException].

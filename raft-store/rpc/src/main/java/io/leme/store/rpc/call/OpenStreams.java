@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The open streams of clients. They are ended when the server stops; a stream whose client
-/// requires a leader (metadata `hasleader`) also ends when there has been no leader for three
-/// election timeouts.
+/// The open streams of clients. They are ended when the server stops or steps aside; a stream whose
+/// client requires a leader (metadata `hasleader`) also ends when there has been no leader for
+/// three election timeouts.
 public final class OpenStreams {
     private final Leadership leadership;
     private final Ticker ticker;
@@ -49,8 +49,8 @@ public final class OpenStreams {
         }
     }
 
-    public void endAll() {
-        Status status = Statuses.of(StoreError.STOPPED);
+    public void endAll(StoreError reason) {
+        Status status = Statuses.of(reason);
         streams.forEach(stream -> stream.end(status));
     }
 }

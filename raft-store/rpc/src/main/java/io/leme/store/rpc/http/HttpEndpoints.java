@@ -11,7 +11,7 @@ import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE
 import io.leme.common.process.ProcessMetric;
 import io.leme.store.config.Release;
 import io.leme.store.service.BoundedExecutor;
-import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class HttpEndpoints {
     static final TextReply TOO_LARGE = TextReply.text(REQUEST_ENTITY_TOO_LARGE, "too large\n");
 
-    private final MemberHealth health;
+    private final HealthChecks health;
     private final Supplier<String> metrics;
-    private final BoundedExecutor reads;
+    private final BoundedExecutor scrapes;
     private final Optional<JsonGateway> gateway;
     private final HttpAccessRules access;
     private final Map<String, Supplier<CompletableFuture<Optional<String>>>> livenessChecks =
@@ -39,18 +39,18 @@ public final class HttpEndpoints {
     private final Map<String, Supplier<CompletableFuture<Optional<String>>>> readinessChecks =
             new LinkedHashMap<>();
 
-    /// @param metrics renders the page of metrics; runs on `reads`, because it may take long
+    /// @param metrics renders the page of metrics; runs on `scrapes`, because it may take long
     public HttpEndpoints(
-            MemberHealth health,
+            HealthChecks health,
             Supplier<String> metrics,
-            BoundedExecutor reads,
+            BoundedExecutor scrapes,
             Optional<JsonGateway> gateway,
             HttpAccessRules access) {
         this.access = access;
         this.gateway = gateway;
         this.health = health;
         this.metrics = metrics;
-        this.reads = reads;
+        this.scrapes = scrapes;
         livenessChecks.put("serializable_read", health::serializableRead);
         readinessChecks.put("data_corruption", health::dataCorruption);
         readinessChecks.put("serializable_read", health::serializableRead);
@@ -112,8 +112,9 @@ public final class HttpEndpoints {
             case "/health" -> health(request.parameters()).thenApply(this::countHealthCheck);
             case "/version" -> completed(version());
             case "/debug/vars" ->
-                    reads.submit(this::variables).exceptionally(HttpEndpoints::failed);
-            case "/metrics" -> reads.submit(this::metricsPage).exceptionally(HttpEndpoints::failed);
+                    scrapes.submit(this::variables).exceptionally(HttpEndpoints::failed);
+            case "/metrics" ->
+                    scrapes.submit(this::metricsPage).exceptionally(HttpEndpoints::failed);
             default -> probe(path, request.parameters());
         };
     }
@@ -135,7 +136,7 @@ public final class HttpEndpoints {
     }
 
     private TextReply countHealthCheck(TextReply reply) {
-        health.checks().countResponse(reply.status().equals(OK));
+        health.counters().countResponse(reply.status().equals(OK));
         return reply;
     }
 
@@ -192,7 +193,7 @@ public final class HttpEndpoints {
         for (var outcome : outcomes.entrySet()) {
             Optional<String> failure = outcome.getValue().join();
             healthy = healthy && failure.isEmpty();
-            health.checks().count(probe, outcome.getKey(), failure.isEmpty());
+            health.counters().count(probe, outcome.getKey(), failure.isEmpty());
             lines.add(
                     failure.map(reason -> "[-]" + outcome.getKey() + " failed: " + reason + "\n")
                             .orElse("[+]" + outcome.getKey() + " ok\n"));

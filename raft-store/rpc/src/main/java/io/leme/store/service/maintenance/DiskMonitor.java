@@ -1,6 +1,7 @@
 package io.leme.store.service.maintenance;
 
 import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Health.DiskSpace;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.storage.space.DiskMargins;
 import io.leme.store.storage.space.UnflushedRows;
@@ -35,6 +36,7 @@ public final class DiskMonitor {
     private final Ticker ticker;
 
     private boolean full;
+    private volatile DiskSpace space = DiskSpace.ENOUGH;
     private long purgeNanos;
 
     /// @param volumes that of the state first
@@ -71,6 +73,11 @@ public final class DiskMonitor {
         }
     }
 
+    /// The last measurement, for the judgment of health. Never waits.
+    public DiskSpace space() {
+        return space;
+    }
+
     private void flushIfDue(long unflushedBytes, Room room) {
         boolean due =
                 (!room.hasPlenty() && unflushedBytes > room.margins().unflushedBytes())
@@ -94,16 +101,20 @@ public final class DiskMonitor {
 
     /// A shortage begins when writes are refused, and ends with a margin.
     private void report(Room room) {
+        boolean refused = quota.takeRefusal();
         boolean fullNow =
-                room.spareBytes() < 0 || (!room.hasMargin() && (full || quota.isRaised()));
+                room.spareBytes() < 0
+                        || (!room.hasMargin() && (full || refused || quota.isRaised()));
         if (fullNow && !full) {
             LOG.warn(
-                    "{}: writes that need space are refused. Delete keys, compact and defragment,"
-                            + " or enlarge the disk; then disarm the alarm NOSPACE",
+                    "{}: this member refuses writes that need space. Delete keys, compact and"
+                            + " defragment, or enlarge the disk; then disarm the alarm NOSPACE if it"
+                            + " is raised",
                     room);
         } else if (full && !fullNow) {
             LOG.info("space is available again: {}", room);
         }
         full = fullNow;
+        space = full ? DiskSpace.FULL : room.hasMargin() ? DiskSpace.ENOUGH : DiskSpace.LOW;
     }
 }

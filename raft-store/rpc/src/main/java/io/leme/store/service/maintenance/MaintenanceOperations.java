@@ -4,6 +4,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.base.Histogram;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Alarm;
+import io.leme.store.consensus.Health.Verdict;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ReadView;
@@ -26,6 +27,7 @@ public final class MaintenanceOperations {
     private static final int BUCKETS = 15;
 
     private final Leadership leadership;
+    private final Supplier<Verdict> health;
     private final Applier state;
     private final Alarms alarms;
     private final SpaceQuota quota;
@@ -45,6 +47,7 @@ public final class MaintenanceOperations {
     /// @param reads computes hashes
     public MaintenanceOperations(
             Leadership leadership,
+            Supplier<Verdict> health,
             Applier state,
             Alarms alarms,
             SpaceQuota quota,
@@ -52,6 +55,7 @@ public final class MaintenanceOperations {
             BoundedExecutor reads,
             Ticker ticker) {
         this.leadership = leadership;
+        this.health = health;
         this.state = state;
         this.alarms = alarms;
         this.quota = quota;
@@ -180,6 +184,7 @@ public final class MaintenanceOperations {
             errors.add(StoreError.NO_LEADER.text());
         }
         alarms.known().stream().map(MaintenanceOperations::text).forEach(errors::add);
+        health.get().whyAside().ifPresent(errors::add);
         return errors;
     }
 

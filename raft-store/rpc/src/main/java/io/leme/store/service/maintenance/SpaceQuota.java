@@ -7,6 +7,7 @@ import io.leme.store.storage.space.Volume.Room;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /// Limits the state to `--quota-backend-bytes` and to its disk: a request that would exceed either
 /// is refused, and raises the NOSPACE alarm, which stops growth on all members until it is
-/// disarmed.
+/// disarmed. A full disk raises no alarm while the other members have room, because this one steps
+/// aside instead.
 ///
 /// Both are measured by periodic tasks ([#measure], [#limitToDisk]), so that a request only reads
 /// numbers. What is written between two measurements may exceed the quota. Threads: any.
@@ -34,6 +36,8 @@ public final class SpaceQuota {
     private final LongSupplier size;
     private final Alarm alarm;
     private final Alarms alarms;
+    private final BooleanSupplier othersHaveRoom;
+    private final AtomicBoolean refusedForDisk = new AtomicBoolean();
     private final AtomicBoolean raising = new AtomicBoolean();
     private volatile long usedBytes;
     private volatile @Nullable Room disk;
@@ -49,7 +53,13 @@ public final class SpaceQuota {
     private long toleratedBytes;
 
     /// @param quotaBytes negative for no limit
-    public SpaceQuota(long quotaBytes, LongSupplier size, long member, Alarms alarms) {
+    public SpaceQuota(
+            long quotaBytes,
+            LongSupplier size,
+            long member,
+            Alarms alarms,
+            BooleanSupplier othersHaveRoom) {
+        this.othersHaveRoom = othersHaveRoom;
         this.quotaBytes = quotaBytes < 0 ? Long.MAX_VALUE : quotaBytes;
         this.size = size;
         this.alarm = new Alarm(member, Alarm.Kind.NO_SPACE);
@@ -88,9 +98,15 @@ public final class SpaceQuota {
         long used = usedBytes;
         if (room.spareBytes() >= 0 || used < toleratedBytes || isRaised()) {
             toleratedBytes = used;
-        } else if (used - toleratedBytes > room.margins().workingBytes() / 4) {
+        } else if (used - toleratedBytes > room.margins().workingBytes() / 4
+                && !othersHaveRoom.getAsBoolean()) {
             raise(room);
         }
+    }
+
+    /// Whether a request was left to the other members since the last call.
+    boolean takeRefusal() {
+        return refusedForDisk.getAndSet(false);
     }
 
     /// Whether the alarm of this member is raised.
@@ -105,12 +121,16 @@ public final class SpaceQuota {
     }
 
     /// @throws StoreErrorException NO_SPACE when another `costBytes` would reach the quota, or do
-    ///   not fit on the disk
+    ///   not fit on the disk; STEPPED_ASIDE when they fit on those of the others
     public void require(long costBytes) {
         Room room = disk;
         if (usedBytes + costBytes >= quotaBytes) {
             raise(usedBytes + " of " + quotaBytes + " bytes are used");
         } else if (room != null && !fits(costBytes * COPIES_ON_DISK, room.spareBytes())) {
+            if (othersHaveRoom.getAsBoolean() && !isRaised()) {
+                refusedForDisk.set(true);
+                throw new StoreErrorException(StoreError.STEPPED_ASIDE);
+            }
             raise(room);
         } else if (!floodsLog(costBytes)) {
             return;

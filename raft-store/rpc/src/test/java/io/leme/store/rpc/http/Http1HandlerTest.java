@@ -12,7 +12,7 @@ import io.leme.store.rpc.RawConnection;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.service.BoundedExecutor;
-import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.service.maintenance.HealthChecks;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -49,7 +49,7 @@ class Http1HandlerTest {
     private EmbeddedChannel connect(int maxMessageBytes) {
         var endpoints =
                 new HttpEndpoints(
-                        new MemberHealth(null, null, null, null, null),
+                        new HealthChecks(null, null, null, null, null),
                         () -> "metrics " + reads.size(),
                         new BoundedExecutor(reads::add),
                         gateway,

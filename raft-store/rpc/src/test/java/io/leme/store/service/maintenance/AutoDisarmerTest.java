@@ -27,7 +27,7 @@ class AutoDisarmerTest {
 
     private final Alarms alarms =
             new Alarms(() -> List.copyOf(raised), this::apply, new OpenGate());
-    private final SpaceQuota quota = new SpaceQuota(QUOTA, () -> used, MEMBER, alarms);
+    private final SpaceQuota quota = new SpaceQuota(QUOTA, () -> used, MEMBER, alarms, () -> false);
     private final AutoDisarmer disarm =
             new AutoDisarmer(MEMBER, alarms, quota, this::reclaim, ticker);
 

@@ -2,12 +2,14 @@ package io.leme.store.service.maintenance;
 
 import static io.leme.store.storage.space.FakeDisk.MB;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.ManualTicker;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.command.SwitchAlarm;
+import io.leme.store.consensus.Health.DiskSpace;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -33,6 +35,7 @@ class DiskMonitorTest implements LogSpace, UnflushedRows {
     private final ManualTicker ticker = new ManualTicker();
     private final List<Alarm> raised = new ArrayList<>();
     private final List<String> logCalls = new ArrayList<>();
+    private boolean othersHaveRoom;
     private long stateBytes;
     private long unflushedBytes;
     private long unflushedLimit;
@@ -41,7 +44,8 @@ class DiskMonitorTest implements LogSpace, UnflushedRows {
                     -1,
                     () -> stateBytes,
                     MEMBER,
-                    new Alarms(() -> List.copyOf(raised), this::apply, new OpenGate()));
+                    new Alarms(() -> List.copyOf(raised), this::apply, new OpenGate()),
+                    () -> othersHaveRoom);
     private FakeDisk dataDisk;
     private FakeDisk logDisk;
     private DiskMonitor monitor;
@@ -75,6 +79,49 @@ class DiskMonitorTest implements LogSpace, UnflushedRows {
         check();
 
         assertThat(raised).containsExactly(ALARM);
+    }
+
+    @Test
+    void aFullDiskRaisesNoAlarmWhileTheOthersHaveRoom() {
+        othersHaveRoom = true;
+        dataDisk.leave(MB);
+        check();
+        stateBytes += 2 * MB;
+        check();
+
+        assertThat(monitor.space()).isEqualTo(DiskSpace.FULL);
+        assertThatThrownBy(() -> quota.require(1)).hasMessage(StoreError.STEPPED_ASIDE.text());
+        assertThat(raised).isEmpty();
+
+        othersHaveRoom = false;
+        check();
+        assertThat(raised).containsExactly(ALARM);
+    }
+
+    @Test
+    void anExceededQuotaRaisesTheAlarmAlthoughTheOthersHaveRoom() {
+        var alarms = new Alarms(List::of, this::apply, new OpenGate());
+        var exceeded = new SpaceQuota(MB, () -> MB, MEMBER, alarms, () -> true);
+
+        assertThatThrownBy(() -> exceeded.require(1)).hasMessage(StoreError.NO_SPACE.text());
+        assertThat(raised).containsExactly(ALARM);
+    }
+
+    @Test
+    void aDiskIsFullFromTheFirstWriteThatDoesNotFitUntilItHasAMargin() {
+        othersHaveRoom = true;
+        dataDisk.leave(5 * MB);
+        check();
+        assertThat(monitor.space()).isEqualTo(DiskSpace.LOW);
+
+        assertThatThrownBy(() -> quota.require(MB)).hasMessage(StoreError.STEPPED_ASIDE.text());
+        check();
+        check();
+        assertThat(monitor.space()).isEqualTo(DiskSpace.FULL);
+
+        dataDisk.leave(9 * MB);
+        check();
+        assertThat(monitor.space()).isEqualTo(DiskSpace.ENOUGH);
     }
 
     @Test

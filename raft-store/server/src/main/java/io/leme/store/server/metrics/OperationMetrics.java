@@ -23,7 +23,7 @@ public final class OperationMetrics {
         sweeps(state.compactionStats());
         services.maintenanceServices().maintenance().register(metrics);
         services.members().promotions().register(metrics);
-        services.health().checks().register(metrics);
+        services.health().counters().register(metrics);
     }
 
     private void state(Applier state) {

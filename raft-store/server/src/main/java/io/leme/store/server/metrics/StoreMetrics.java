@@ -4,6 +4,9 @@ import io.leme.store.apply.Applier;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Range;
 import io.leme.store.config.Release;
+import io.leme.store.consensus.Health;
+import io.leme.store.consensus.Health.Part;
+import io.leme.store.consensus.Health.Verdict;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.mvcc.ReadView;
@@ -11,10 +14,14 @@ import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.service.KeyValueOperations;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
+import io.leme.store.telemetry.Labels;
 import io.leme.store.telemetry.Metrics;
 import io.leme.store.watch.WatchHub;
 import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
@@ -93,6 +100,45 @@ public final class StoreMetrics {
                 Release.ETCD_VERSION.substring(0, Release.ETCD_VERSION.lastIndexOf('.')));
     }
 
+    public void health(Health health) {
+        metrics.gauges(
+                "leme_store_sick",
+                "Whether a part of this member is sick or hangs. 1 is yes, 0 is no.",
+                series -> {
+                    Verdict verdict = health.verdict();
+                    for (Part part : Part.values()) {
+                        boolean sick =
+                                verdict.isSick(part) || verdict.hung().equals(Optional.of(part));
+                        series.put(
+                                Labels.of("part", part.name().toLowerCase(Locale.ROOT)),
+                                sick ? 1 : 0);
+                    }
+                });
+        metrics.gauges(
+                "leme_store_stepped_aside",
+                "Whether this member turns clients away. 1 is yes, 0 is no.",
+                series -> series.put(Labels.NONE, health.verdict().aside() ? 1 : 0));
+        var aside = new AtomicBoolean();
+        var times = new LongAdder();
+        health.onVerdict(verdict -> {
+            if (!aside.getAndSet(verdict.aside()) && verdict.aside()) {
+                times.increment();
+            }
+        });
+        metrics.counter(
+                "leme_store_stepped_aside_total",
+                "Times that this member has stepped aside.",
+                times::sum);
+    }
+
+    /// Unknown while a part hangs, because the count may read the disk, and the scrape would hang
+    /// too.
+    private static double keys(Applier state, Verdict verdict) {
+        return verdict.hung().isPresent()
+                ? Double.NaN
+                : read(state, view -> view.range(ALL_KEYS).count());
+    }
+
     public void members(BooleanSupplier learner) {
         gauge(
                 "etcd_server_is_learner",
@@ -122,7 +168,7 @@ public final class StoreMetrics {
                 "etcd_disk_wal_fsync_duration", "Time of syncs of the log to disk.");
     }
 
-    public void state(Applier state) {
+    public void state(Applier state, Health health) {
         gauge("leme_store_storage_format", "Format of the state.", state::format);
         gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
@@ -132,10 +178,7 @@ public final class StoreMetrics {
                 "etcd_debugging_mvcc_db_total_size_in_bytes",
                 "Bytes that the state takes on disk.",
                 state::diskBytes);
-        gauge(
-                "etcd_debugging_mvcc_keys_total",
-                "Keys.",
-                () -> read(state, view -> view.range(ALL_KEYS).count()));
+        gauge("etcd_debugging_mvcc_keys_total", "Keys.", () -> keys(state, health.verdict()));
         gauge(
                 "etcd_debugging_auth_revision",
                 "Revision of users and roles.",

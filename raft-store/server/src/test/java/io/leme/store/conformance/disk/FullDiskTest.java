@@ -8,8 +8,13 @@ import static io.leme.store.conformance.process.Space.putLarge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Status;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import io.leme.fixtures.Eventually;
 import io.leme.store.base.Bytes;
+import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Keys;
@@ -20,11 +25,18 @@ import io.leme.store.storage.Batch;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.space.FreeSpace;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchRequest;
+import io.leme.wire.rpc.WatchResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,6 +80,59 @@ class FullDiskTest {
 
             putLarge(member, "large/more").orFail();
             assertThat(member.log()).noneMatch(line -> line.contains("ERROR"));
+        }
+    }
+
+    @Test
+    void aMinorityWithAFullDiskStepsAsideAndStopsNoWrites() throws IOException {
+        try (SmallDisk disk = SmallDisk.mount(128);
+                Cluster cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 3), "one-full");
+                Member full =
+                        new Member(
+                                Program.LEME,
+                                cluster.member(0)
+                                        .settings()
+                                        .withDirectory(disk.root().resolve("data")))) {
+            Member other = cluster.member(1);
+            List<Member> all = List.of(full, other, cluster.member(2));
+            all.forEach(Member::start);
+            all.forEach(Member::awaitReady);
+            var watch = full.client().open(WatchGrpc.getWatchMethod());
+            watch.send(
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(WatchCreateRequest.getDefaultInstance())
+                            .build());
+            var _ = watch.await(BOUND, 0, "the watch", WatchResponse::getCreated);
+
+            Path filler = disk.root().resolve("other");
+            leave(filler, 7 << 20);
+            Eventually.assertEventually(() -> {
+                assertThat(health(full)).isEqualTo(ServingStatus.NOT_SERVING);
+                assertThat(full.status().orFail().getErrorsList())
+                        .containsExactly("this member has stepped aside: the disk is full");
+                assertThat(full.leads()).isFalse();
+                assertThat(watch.end())
+                        .isNotNull()
+                        .returns(Status.Code.UNAVAILABLE, Status::getCode);
+                assertThat(
+                                full.client()
+                                        .call(
+                                                KVGrpc.getRangeMethod(),
+                                                RangeRequest.getDefaultInstance()))
+                        .isEqualTo(
+                                new Answer.Refused<>(
+                                        Status.Code.UNAVAILABLE,
+                                        "there is no connection available"));
+            });
+            for (int i = 0; i < 3; i++) {
+                putLarge(other, "large/" + i).orFail();
+            }
+            assertThat(alarms(other).getAlarmsList()).isEmpty();
+
+            Files.delete(filler);
+            Eventually.assertEventually(
+                    () -> assertThat(health(full)).isEqualTo(ServingStatus.SERVING));
+            assertThat(Keys.count(full, "large/")).isEqualTo(3);
         }
     }
 
@@ -122,6 +187,25 @@ class FullDiskTest {
             }
             state.write(rows);
             state.flush();
+        }
+    }
+
+    private static ServingStatus health(Member member) {
+        return member.client()
+                .settle(HealthGrpc.getCheckMethod(), HealthCheckRequest.getDefaultInstance())
+                .orFail()
+                .getStatus();
+    }
+
+    /// Fills the disk of `file` but for `freeBytes`.
+    private static void leave(Path file, long freeBytes) throws IOException {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            byte[] block = new byte[64 << 10];
+            for (long left = FreeSpace.of(file).freeBytes();
+                    left > freeBytes;
+                    left -= block.length) {
+                out.write(block);
+            }
         }
     }
 

@@ -1,6 +1,8 @@
 package io.leme.store.service.maintenance;
 
 import io.leme.store.command.Alarm;
+import io.leme.store.consensus.Health.Part;
+import io.leme.store.consensus.Health.Verdict;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreErrorException;
@@ -16,8 +18,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/// Checks whether this member can serve requests, for etcd's `/health`, `/livez` and `/readyz`.
-public final class MemberHealth {
+/// The checks of etcd's `/health`, `/livez` and `/readyz`. Its two reads also fail by the verdict
+/// on this member, because they touch no disk.
+public final class HealthChecks {
     private static final Optional<String> HEALTHY = Optional.empty();
 
     private final Leadership leadership;
@@ -27,10 +30,11 @@ public final class MemberHealth {
     private final MemberState memberState;
     private final HealthCheckCounters checks = new HealthCheckCounters();
 
-    /// The alarms of the cluster, and whether this member is a learner.
-    public record MemberState(Supplier<List<Alarm>> alarms, BooleanSupplier learner) {}
+    /// The alarms of the cluster, whether this member is a learner, and the verdict on its health.
+    public record MemberState(
+            Supplier<List<Alarm>> alarms, BooleanSupplier learner, Supplier<Verdict> verdict) {}
 
-    public MemberHealth(
+    public HealthChecks(
             Leadership leadership,
             ReadIndex readIndex,
             ReadViewSource views,
@@ -44,7 +48,7 @@ public final class MemberHealth {
     }
 
     /// The results of the checks so far.
-    public HealthCheckCounters checks() {
+    public HealthCheckCounters counters() {
         return checks;
     }
 
@@ -91,6 +95,10 @@ public final class MemberHealth {
 
     /// Waits for a read index and reads the state. Returns the error, or empty when it succeeds.
     public CompletableFuture<Optional<String>> linearizableRead() {
+        Optional<String> aside = memberState.verdict.get().whyAside();
+        if (aside.isPresent()) {
+            return CompletableFuture.completedFuture(aside);
+        }
         return readIndex
                 .await()
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
@@ -102,6 +110,10 @@ public final class MemberHealth {
     }
 
     private Optional<String> read() {
+        Optional<Part> hung = memberState.verdict.get().hung();
+        if (hung.isPresent()) {
+            return Optional.of(hung.get().subject() + " hangs");
+        }
         try (ReadView view = views.open()) {
             return view.revision() > 0 ? HEALTHY : Optional.of("no revision");
         } catch (StoreErrorException failure) {

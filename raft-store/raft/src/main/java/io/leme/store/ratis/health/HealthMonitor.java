@@ -1,0 +1,160 @@
+package io.leme.store.ratis.health;
+
+import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Health;
+import io.leme.store.consensus.Health.DiskSpace;
+import io.leme.store.consensus.Health.Part;
+import io.leme.store.consensus.Health.Verdict;
+import io.leme.store.ratis.leadership.SchedulingDelay;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the rounds of the judgment, and logs and publishes their verdicts.
+///
+/// Threads: [#check] has one of its own, because any other may be the one that hangs.
+public final class HealthMonitor implements Health {
+    private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+
+    /// Disks are no quicker where the election timeout is short.
+    private static final long MIN_ROUND_MILLIS = 500;
+
+    private final Duration round;
+    private final HealthJudge judge;
+    private final HealthExchange exchange;
+    private final SyncTimes syncs;
+    private final LongSupplier appliedIndex;
+    private final SchedulingDelay scheduling;
+    private final Ticker electionTicker;
+    private final Map<Part, BooleanSupplier> stalls = new ConcurrentHashMap<>();
+    private final List<Consumer<Verdict>> listeners = new CopyOnWriteArrayList<>();
+    private volatile LongSupplier readFailures = () -> 0;
+    private volatile Supplier<DiskSpace> space = () -> DiskSpace.ENOUGH;
+    private volatile Verdict verdict = Verdict.ALONE;
+    private long readFailuresBefore;
+    private long checkedNanos;
+
+    /// @param electionTicker no round is run while it stands still
+    public HealthMonitor(
+            Duration electionTimeout,
+            HealthExchange exchange,
+            SyncTimes syncs,
+            LongSupplier appliedIndex,
+            SchedulingDelay scheduling,
+            Ticker electionTicker) {
+        this.round = Duration.ofMillis(Math.max(MIN_ROUND_MILLIS, electionTimeout.toMillis() / 2));
+        this.judge = new HealthJudge(round);
+        this.exchange = exchange;
+        this.syncs = syncs;
+        this.appliedIndex = appliedIndex;
+        this.scheduling = scheduling;
+        this.electionTicker = electionTicker;
+        checkedNanos = electionTicker.nanos();
+    }
+
+    /// The time between two calls of [#check].
+    public Duration round() {
+        return round;
+    }
+
+    /// Adds the sensors of [Stalls].
+    public void watch(Map<Part, BooleanSupplier> sensors) {
+        stalls.putAll(sensors);
+    }
+
+    @Override
+    public void watchReads(BooleanSupplier blocked, LongSupplier failures) {
+        stalls.put(Part.READS, blocked);
+        readFailures = failures;
+    }
+
+    @Override
+    public void watchSpace(Supplier<DiskSpace> measured) {
+        space = measured;
+    }
+
+    @Override
+    public Verdict verdict() {
+        return verdict;
+    }
+
+    @Override
+    public void onVerdict(Consumer<Verdict> listener) {
+        listeners.add(listener);
+    }
+
+    /// Whether another member has last reported that it is fit to lead.
+    public boolean isHealthy(long member) {
+        return exchange.lastReport(member).filter(HealthReport::isFit).isPresent();
+    }
+
+    /// Runs one round.
+    public void check() {
+        long now = electionTicker.nanos();
+        if (now == checkedNanos) {
+            return;
+        }
+        checkedNanos = now;
+        Vitals own = measure();
+        HealthJudge.Judgment judgment = judge.judge(own, exchange.view(round));
+        Verdict before = verdict;
+        verdict = judgment.verdict();
+        exchange.send(judgment.report());
+        if (judgment.needsSync() && !own.stalled().contains(Part.LOG)) {
+            syncs.probeIfIdle();
+        }
+        listeners.forEach(listener -> listener.accept(verdict));
+        // Last, because the log may be written to the disk that hangs.
+        logChange(before, verdict);
+    }
+
+    private Vitals measure() {
+        Set<Part> stalled = EnumSet.noneOf(Part.class);
+        stalls.forEach((part, sensor) -> {
+            if (sensor.getAsBoolean()) {
+                stalled.add(part);
+            }
+        });
+        OptionalLong syncNanos = syncs.takeMeanNanos();
+        if (syncNanos.isEmpty() && syncs.isProbing()) {
+            stalled.add(Part.LOG);
+        }
+        long failures = readFailures.getAsLong();
+        boolean readFailed = failures != readFailuresBefore;
+        readFailuresBefore = failures;
+        return new Vitals(
+                stalled,
+                syncNanos,
+                readFailed,
+                space.get(),
+                appliedIndex.getAsLong(),
+                scheduling.nanos());
+    }
+
+    private static void logChange(Verdict before, Verdict now) {
+        if (!now.sick().equals(before.sick())) {
+            now.sick()
+                    .ifPresentOrElse(
+                            part -> LOG.warn("this member is sick: {}", part.symptom()),
+                            () -> LOG.info("this member is healthy again"));
+        }
+        if (now.aside() && !before.aside()) {
+            LOG.warn("stepping aside: clients are turned away, because the others are healthy");
+        } else if (before.aside() && !now.aside()) {
+            LOG.info(
+                    "serving clients again{}",
+                    now.sick().isPresent() ? ", because the others are no healthy quorum" : "");
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.leme.store.ratis.leadership;
+
+import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Health.Verdict;
+import io.leme.store.consensus.Leadership;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a sick member from leading. Its heartbeats go on, so nobody would replace it otherwise.
+///
+/// It transfers the leadership to a healthy member. If that fails it steps down, but only if the
+/// others are a healthy quorum, or if it cannot even apply the first entry of its term.
+///
+/// [#check] is called on every tick by one thread.
+public final class SickLeader {
+    private static final Logger LOG = LoggerFactory.getLogger(SickLeader.class);
+
+    /// Election timeouts between two transfers, because writes wait during each.
+    private static final int RETRY_TIMEOUTS = 10;
+
+    private final Leadership leadership;
+    private final Supplier<Verdict> health;
+    private final Runnable stepDown;
+    private final Ticker clock;
+    private final ElectionTimeout timeout;
+    private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
+    private long transferTerm = -1;
+    private long retryNanos;
+
+    public SickLeader(
+            Leadership leadership,
+            Supplier<Verdict> health,
+            Runnable stepDown,
+            Ticker clock,
+            ElectionTimeout timeout) {
+        this.leadership = leadership;
+        this.health = health;
+        this.stepDown = stepDown;
+        this.clock = clock;
+        this.timeout = timeout;
+    }
+
+    public void check() {
+        Verdict verdict = health.get();
+        if (verdict.successors().isEmpty()
+                || !transfer.isDone()
+                || !leadership.leader().equals(OptionalLong.of(leadership.self()))) {
+            return;
+        }
+        boolean failed = transferTerm == leadership.term() && clock.nanos() - retryNanos < 0;
+        OptionalLong successor = leadership.successor(verdict.successors()::contains);
+        if (!failed && successor.isPresent()) {
+            transferTo(successor.getAsLong());
+        } else if (verdict.aside() || (failed && !leadership.isLeader())) {
+            stepDown.run();
+        }
+    }
+
+    private void transferTo(long successor) {
+        transferTerm = leadership.term();
+        retryNanos = clock.nanos() + RETRY_TIMEOUTS * timeout.nanos();
+        transfer = leadership.transferTo(successor, Duration.ofNanos(timeout.nanos()));
+        LOG.warn(
+                "handing the leadership over to {}, because this member is sick",
+                Long.toHexString(successor));
+    }
+}

@@ -1,0 +1,68 @@
+package io.leme.store.rpc;
+
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.protobuf.services.HealthStatusManager;
+import io.leme.store.consensus.Health.Verdict;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Makes the clients of a member that has stepped aside leave it. The port stays open for probes,
+/// scrapers and operators, which use HTTP/2 too.
+///
+/// Threads: the one that runs the rounds of [io.leme.store.consensus.Health].
+final class ClientDrain implements Consumer<Verdict> {
+    /// The connections are closed after so many rounds, because their calls may wait for ever.
+    private static final int GRACE_ROUNDS = 2;
+
+    /// GOAWAY is repeated, because a load balancer may have sent a client here again.
+    private static final int GO_AWAY_ROUNDS = 10;
+
+    private final Supplier<List<Channel>> connections;
+    private final Runnable endStreams;
+    private final HealthStatusManager status;
+    private List<Channel> draining = List.of();
+    private long asideRounds;
+
+    /// @param connections the open ones with HTTP/2
+    ClientDrain(
+            Supplier<List<Channel>> connections, Runnable endStreams, HealthStatusManager status) {
+        this.connections = connections;
+        this.endStreams = endStreams;
+        this.status = status;
+    }
+
+    @Override
+    public void accept(Verdict verdict) {
+        status.setStatus(
+                HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
+                verdict.aside() ? ServingStatus.NOT_SERVING : ServingStatus.SERVING);
+        if (!verdict.aside()) {
+            asideRounds = 0;
+            draining = List.of();
+            return;
+        }
+        if (asideRounds % GO_AWAY_ROUNDS == 0) {
+            draining = connections.get();
+            draining.forEach(ClientDrain::goAway);
+            endStreams.run();
+        } else if (asideRounds == GRACE_ROUNDS) {
+            draining.forEach(ClientDrain::abort);
+        }
+        asideRounds++;
+    }
+
+    /// gRPC's handler sends GOAWAY, and closes the connection after its last call.
+    private static void goAway(Channel connection) {
+        var _ = connection.close();
+    }
+
+    private static void abort(Channel connection) {
+        ChannelHandlerContext belowGrpc = connection.pipeline().firstContext();
+        if (belowGrpc != null) {
+            var _ = belowGrpc.close();
+        }
+    }
+}
