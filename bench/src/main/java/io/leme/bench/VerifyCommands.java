@@ -1,5 +1,7 @@
 package io.leme.bench;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /// Runs `leme bench verify` and its subcommands.
 record VerifyCommands(CommandLine line) implements BenchCommand {
@@ -108,6 +111,10 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
 
     int matrix() throws IOException, InterruptedException {
         requireLinux();
+        // The clients' warnings about each victim would hide the progress.
+        if (LoggerFactory.getLogger("io.leme.client") instanceof Logger clients) {
+            clients.setLevel(Level.ERROR);
+        }
         var plan =
                 new MatrixPlan(
                         selectedStore(),
