@@ -80,18 +80,19 @@ final class Life implements AutoCloseable {
             bringAllBack();
             Campaign.begin(members.getFirst().run().division());
             write();
-            for (int faults = random.nextInt(1, 3); faults > 0; faults--) {
+            boolean withDamage = random.nextBoolean();
+            for (int faults = random.nextInt(2) + (withDamage ? 0 : 1); faults > 0; faults--) {
                 switch (random.nextInt(8)) {
                     case 0 -> crashAll();
                     case 1 -> transferLeadership();
                     default -> removeMinority();
                 }
-                if (random.nextBoolean()) {
+                if (faults > 1 && random.nextBoolean()) {
                     settle();
                 }
             }
             settle();
-            if (random.nextBoolean()) {
+            if (withDamage) {
                 damageOne();
             }
             assertWholeAndEqual();
