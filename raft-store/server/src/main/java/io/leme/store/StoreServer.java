@@ -261,6 +261,9 @@ public final class StoreServer implements AutoCloseable {
         repair(raft, directory.state());
         RocksLatencyMetrics times = storeMetrics.disk();
         BackendFactory backends = path -> RocksBackend.open(path, times, Ticker.SYSTEM);
+        if (settings.member().maintenance().scrubInterval().isZero()) {
+            backends = backends.unverifiedAtStart();
+        }
         Consumer<DamagedDataException> onDamage = damage -> halt.halt("reading the state", damage);
         Applier state =
                 resources.add("state", new Applier(directory.state(), backends, events, onDamage));

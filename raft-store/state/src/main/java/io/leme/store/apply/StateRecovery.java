@@ -12,8 +12,6 @@ import java.nio.file.Path;
 
 /// Opens the state of a member at its start, also after a crash while it was being replaced.
 final class StateRecovery {
-    /// A larger state is not read in whole, because that would delay each start.
-    private static final long MAX_VERIFIED_BYTES = 256 << 20;
 
     private StateRecovery() {}
 
@@ -32,7 +30,7 @@ final class StateRecovery {
         }
         Backend opened = backends.open(directory.current());
         try {
-            if (opened.sizeBytes() <= MAX_VERIFIED_BYTES) {
+            if (opened.sizeBytes() < backends.verifiedAtStartBytes()) {
                 opened.verify(VerificationProgress.NONE);
             }
             StateFormat.checkAndWrite(opened);

@@ -77,6 +77,15 @@ final class StateDamageTest {
     }
 
     @Test
+    void unverifiedStartLeavesADamagedBlockToItsFirstRead() throws IOException {
+        FileDamage.FLIPPED.applyTo(current, ".sst");
+
+        try (var state = new Applier(root, BACKENDS.unverifiedAtStart(), ApplyObserver.NONE)) {
+            assertDamaged(() -> state.verify(Long.MAX_VALUE));
+        }
+    }
+
+    @Test
     void cutOrFlippedManifestIsNeverTakenForATornWrite() throws IOException {
         Path manifest = FileDamage.largest(current, "MANIFEST");
         byte[] intact = Files.readAllBytes(manifest);
