@@ -71,7 +71,8 @@ public final class AppliedMarker {
         }
     }
 
-    static AppliedMarker inMemory() {
+    /// A marker without a file, which knows of no entry yet.
+    public static AppliedMarker inMemory() {
         return new AppliedMarker(ByteBuffer.allocate(BYTES));
     }
 

@@ -48,7 +48,7 @@ public final class LogInspection {
     }
 
     /// @param directory with Ratis' segments; need not exist
-    LogInspection(Path directory, LogPosition durable, AppliedMarker marker) {
+    public LogInspection(Path directory, LogPosition durable, AppliedMarker marker) {
         this.marker = marker;
         this.directory = directory;
         this.durable = durable;

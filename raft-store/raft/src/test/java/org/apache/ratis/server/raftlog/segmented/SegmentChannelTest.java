@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.ratis.log.AppliedMarker;
 import io.leme.store.ratis.log.LogInspection;
 import io.leme.store.ratis.log.SingleEntries;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class SegmentChannelTest {
             torn.truncate(bytes - 5000);
         }
 
-        new LogInspection(directory, LogPosition.NONE).run();
+        new LogInspection(directory, LogPosition.NONE, AppliedMarker.inMemory()).run();
 
         assertThat(read()).containsExactly(written.getFirst());
     }
