@@ -179,7 +179,7 @@ final class NodeAssembly {
         quorum = new QuorumWatchdog(server.division(), observer, clock, timeout);
         scheduling = new SchedulingDelay(tickLength(), ticker.nanos());
         health = newHealthMonitor(electionTimeout, electionTicker);
-        sickLeader = new SickLeader(leadership, health::verdict, quorum::resign, clock, timeout);
+        sickLeader = new SickLeader(leadership, health::verdict, quorum, clock, timeout);
     }
 
     LogVerification newVerification() {
@@ -299,6 +299,7 @@ final class NodeAssembly {
         every(tickLength(), threads.timer(), this::checkCallers);
         List<Executor> watched = List.of(threads.ticks(), threads.timer(), this::afterReading);
         health.watch(Stalls.of(server.division(), applied::index, watched, threads.completions()));
+        health.onVerdict(sickLeader::judged);
         every(health.round(), threads.health(), health::check);
     }
 

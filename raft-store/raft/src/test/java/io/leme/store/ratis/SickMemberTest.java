@@ -8,6 +8,7 @@ import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Health.Part;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +39,9 @@ class SickMemberTest {
         try (Cluster cluster = Cluster.start(directory, 3)) {
             Cluster.Node old = cluster.leader();
             get(old.submit("before"));
-            synchronized (old.state()) {
+            var mended = new CompletableFuture<Void>();
+            old.state().beforeApply(mended::join);
+            try {
                 var _ = old.submit("not applied");
                 assertReplaced(cluster, old, Part.APPLY);
 
@@ -46,6 +49,19 @@ class SickMemberTest {
                 Cluster.Node next = cluster.leaderAmong(others);
                 others.stream().filter(other -> other != next.member()).forEach(cluster::stop);
                 assertThat(get(next.submit("with its disk"))).isEqualTo(new Outcome.Committed());
+            } finally {
+                mended.complete(null);
+            }
+        }
+    }
+
+    @Test
+    void aLeaderThatCannotStepDownStopsItsHeartbeats() {
+        try (Cluster cluster = Cluster.start(directory, 3)) {
+            Cluster.Node old = cluster.leader();
+            get(old.submit("before"));
+            synchronized (old.division()) {
+                assertReplaced(cluster, old, Part.RAFT);
             }
         }
     }

@@ -6,6 +6,7 @@ import io.leme.store.consensus.Health.Verdict;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -20,17 +21,29 @@ final class ClientDrain implements Consumer<Verdict> {
     /// GOAWAY is repeated, because a load balancer may have sent a client here again.
     private static final int GO_AWAY_ROUNDS = 10;
 
+    /// A leader waits for its successor first, because etcd's Go client gives up a watch that
+    /// requires a leader if it is opened again during the election.
+    private static final int ELECTION_ROUNDS = 2;
+
     private final Supplier<List<Channel>> connections;
     private final Runnable endStreams;
+    private final BooleanSupplier leads;
     private final HealthStatusManager status;
     private List<Channel> draining = List.of();
-    private long asideRounds;
+    private boolean aside;
+
+    /// Rounds since the drain began; negative while it is put off.
+    private long round;
 
     /// @param connections the open ones with HTTP/2
     ClientDrain(
-            Supplier<List<Channel>> connections, Runnable endStreams, HealthStatusManager status) {
+            Supplier<List<Channel>> connections,
+            Runnable endStreams,
+            BooleanSupplier leads,
+            HealthStatusManager status) {
         this.connections = connections;
         this.endStreams = endStreams;
+        this.leads = leads;
         this.status = status;
     }
 
@@ -39,19 +52,20 @@ final class ClientDrain implements Consumer<Verdict> {
         status.setStatus(
                 HealthStatusManager.SERVICE_NAME_ALL_SERVICES,
                 verdict.aside() ? ServingStatus.NOT_SERVING : ServingStatus.SERVING);
-        if (!verdict.aside()) {
-            asideRounds = 0;
-            draining = List.of();
-            return;
+        if (verdict.aside() && !aside) {
+            round = leads.getAsBoolean() ? -ELECTION_ROUNDS : 0;
         }
-        if (asideRounds % GO_AWAY_ROUNDS == 0) {
+        aside = verdict.aside();
+        if (!aside) {
+            draining = List.of();
+        } else if (round % GO_AWAY_ROUNDS == 0) {
             draining = connections.get();
             draining.forEach(ClientDrain::goAway);
             endStreams.run();
-        } else if (asideRounds == GRACE_ROUNDS) {
+        } else if (round == GRACE_ROUNDS) {
             draining.forEach(ClientDrain::abort);
         }
-        asideRounds++;
+        round++;
     }
 
     /// gRPC's handler sends GOAWAY, and closes the connection after its last call.

@@ -157,6 +157,7 @@ public final class ClientPort implements AutoCloseable {
         return new ClientDrain(
                 () -> grpcSockets.stream().flatMap(PortNegotiator::http2Connections).toList(),
                 () -> streams.endAll(StoreError.STEPPED_ASIDE),
+                environment.leadership()::isLeader,
                 grpc.healthStatus());
     }
 

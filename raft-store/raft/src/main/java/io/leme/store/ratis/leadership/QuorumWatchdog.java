@@ -77,9 +77,26 @@ public final class QuorumWatchdog {
 
     /// Steps down although a quorum answers. Called on the thread of [#check], which repeats the
     /// request if it fails, because a term that has ended counts no replies.
-    public void resign() {
+    void resign() {
         observer.currentTerm()
                 .ifPresent(term -> end(term, clock.nanos(), "no successor takes over"));
+    }
+
+    /// Called on any thread.
+    boolean sendsHeartbeats() {
+        return division.getInfo().isLeader();
+    }
+
+    /// Stops sending to the followers, so that they elect another leader. Called on any thread, and
+    /// takes no lock of Raft.
+    void fallSilent() {
+        LeaderTerm term = observer.lastTerm().orElse(null);
+        if (term != null) {
+            for (LogAppender appender : term.appenders()) {
+                var _ = appender.stopAsync();
+            }
+            observer.endTerm(term);
+        }
     }
 
     private boolean isConnecting(LeaderTerm term, RaftConfiguration configuration) {

@@ -15,31 +15,37 @@ import org.slf4j.LoggerFactory;
 /// It transfers the leadership to a healthy member. If that fails it steps down, but only if the
 /// others are a healthy quorum, or if it cannot even apply the first entry of its term.
 ///
-/// [#check] is called on every tick by one thread.
+/// If even that fails, because a thread or the lock of Raft hangs, it stops its heartbeats.
+///
+/// Threads: one calls [#check] on every tick, and another one [#judged].
 public final class SickLeader {
     private static final Logger LOG = LoggerFactory.getLogger(SickLeader.class);
 
     /// Election timeouts between two transfers, because writes wait during each.
     private static final int RETRY_TIMEOUTS = 10;
 
+    /// Rounds for which a member that has stepped aside may still lead.
+    private static final int HANDOVER_ROUNDS = 4;
+
     private final Leadership leadership;
     private final Supplier<Verdict> health;
-    private final Runnable stepDown;
+    private final QuorumWatchdog watchdog;
     private final Ticker clock;
     private final ElectionTimeout timeout;
     private CompletableFuture<Void> transfer = CompletableFuture.completedFuture(null);
     private long transferTerm = -1;
     private long retryNanos;
+    private long asideRounds;
 
     public SickLeader(
             Leadership leadership,
             Supplier<Verdict> health,
-            Runnable stepDown,
+            QuorumWatchdog watchdog,
             Ticker clock,
             ElectionTimeout timeout) {
         this.leadership = leadership;
         this.health = health;
-        this.stepDown = stepDown;
+        this.watchdog = watchdog;
         this.clock = clock;
         this.timeout = timeout;
     }
@@ -56,7 +62,15 @@ public final class SickLeader {
         if (!failed && successor.isPresent()) {
             transferTo(successor.getAsLong());
         } else if (verdict.aside() || (failed && !leadership.isLeader())) {
-            stepDown.run();
+            watchdog.resign();
+        }
+    }
+
+    /// Called after each round of the judgment.
+    public void judged(Verdict verdict) {
+        asideRounds = verdict.aside() && watchdog.sendsHeartbeats() ? asideRounds + 1 : 0;
+        if (asideRounds > HANDOVER_ROUNDS && !verdict.successors().isEmpty()) {
+            watchdog.fallSilent();
         }
     }
 

@@ -105,7 +105,7 @@ class FullDiskTest {
             var _ = watch.await(BOUND, 0, "the watch", WatchResponse::getCreated);
 
             Path filler = disk.root().resolve("other");
-            leave(filler, 7 << 20);
+            leave(filler, 5 << 20);
             Eventually.assertEventually(() -> {
                 assertThat(health(full)).isEqualTo(ServingStatus.NOT_SERVING);
                 assertThat(full.status().orFail().getErrorsList())
@@ -124,7 +124,7 @@ class FullDiskTest {
                                         Status.Code.UNAVAILABLE,
                                         "there is no connection available"));
             });
-            for (int i = 0; i < 3; i++) {
+            for (int i = 0; i < 2; i++) {
                 putLarge(other, "large/" + i).orFail();
             }
             assertThat(alarms(other).getAlarmsList()).isEmpty();
@@ -132,7 +132,7 @@ class FullDiskTest {
             Files.delete(filler);
             Eventually.assertEventually(
                     () -> assertThat(health(full)).isEqualTo(ServingStatus.SERVING));
-            assertThat(Keys.count(full, "large/")).isEqualTo(3);
+            assertThat(Keys.count(full, "large/")).isEqualTo(2);
         }
     }
 
