@@ -20,7 +20,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 /// stop this member's log because of it, so it is refused, and the leader learns how much is on
 /// disk here.
 ///
-/// Tests: `CheckpointTest`, `RejoinTest`.
+/// Tests: `CheckpointTest`, `ReturningMemberTest`.
 ///
 /// Threads: Ratis' network threads, while no entries are appended.
 public final class CheckpointInstallation {

@@ -28,7 +28,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 ///   stand.
 /// - It forgets configurations when entries come again ([ForgottenConfigurations]).
 ///
-/// Tests: `ChangingVotersTest`, `RejoinTest`.
+/// Tests: `ChangingVotersTest`, `ReturningMemberTest`.
 ///
 /// Threads: messages with entries come one at a time ([AppendSerializer]).
 public final class CorrectedAppends implements RaftServerAsynchronousProtocol {

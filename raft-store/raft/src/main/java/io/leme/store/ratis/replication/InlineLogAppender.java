@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// One thread sends at a time. A thread that finds another one sending sets [#missed], and the
 /// other one looks for more work.
 ///
-/// Tests: `LostConnectionsTest`, `CheckpointTest`, `ReplicationTest`, `RejoinTest`.
+/// Tests: `LostConnectionsTest`, `CheckpointTest`, `ReplicationTest`, `ReturningMemberTest`.
 public final class InlineLogAppender extends LogAppenderBase {
     /// Entries that a follower may be behind and still be served by any thread.
     private static final long MAX_ENTRIES_BEHIND = 64;

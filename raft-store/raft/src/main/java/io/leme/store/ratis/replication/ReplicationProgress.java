@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /// It counts attempts and not time, so that a follower that is slow, or whose disk hangs, gets no
 /// copy of the state. The number of attempts between two copies doubles.
 ///
-/// Tests: `ReplicationProgressTest`, `RejoinTest`, `CheckpointTest`, `CatchUpTest`.
+/// Tests: `ReplicationProgressTest`, `ReturningMemberTest`, `CheckpointTest`, `CatchUpTest`.
 ///
 /// Threads: any.
 final class ReplicationProgress {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A member that returns catches up, and fetches a copy of the state only if it has to.
 @Tag("cluster")
-class RejoinTest {
+class ReturningMemberTest {
     /// The entries of the leader's log in the prepared histories.
     private static final int FIRST = 10;
 
