@@ -16,11 +16,19 @@ final class OutlierDetection {
     static final int LOSSES_TO_LEAVE = 4;
     static final int MIN_PROBATION_ROUNDS = 10;
     static final int MAX_PROBATION_ROUNDS = 320;
+    static final int MIN_HOLD_CHECKS = 10;
+    private static final int MAX_HOLD_CHECKS = 80;
+    private static final int ROUNDS_THAT_END_HOLD = 120;
 
     /// The newest first.
     private final Deque<ProbeRound> rounds = new ArrayDeque<>();
 
     private final List<Probation> members;
+
+    /// Checks for which a stall has to last before an avoided member is taken back early.
+    private int holdChecks;
+
+    private long roundsSinceTakeBack;
 
     enum EndpointStanding {
         IN_USE,
@@ -42,6 +50,9 @@ final class OutlierDetection {
             ProbeRound oldest = rounds.removeLast();
             all().forEach(member -> members.get(member).count(keepsUp(oldest, member, now)));
         }
+        if (++roundsSinceTakeBack > ROUNDS_THAT_END_HOLD) {
+            holdChecks = 0;
+        }
         ProbeRound round = new ProbeRound(now);
         rounds.addFirst(round);
         return round;
@@ -58,16 +69,19 @@ final class OutlierDetection {
 
     /// Updates the standing of a member. If it stalls, and only avoided members do better, one of
     /// them is taken back early. Slowness is no reason for that, because it may come from this
-    /// client's own load, which would follow it from member to member.
+    /// client's own load, which would follow it from member to member. A stall may too, so each
+    /// further one has to last twice as long.
     EndpointStanding judge(int member, long now) {
         Probation probation = members.get(member);
         List<Integer> better = all().filter(other -> isBehind(member, other, now)).boxed().toList();
         List<Integer> farBetter =
                 better.stream().filter(other -> stalls(member, other, now)).toList();
-        if (!probation.avoided
-                && !farBetter.isEmpty()
-                && better.stream().allMatch(this::isAvoided)) {
+        probation.stalledChecks =
+                probation.avoided || farBetter.isEmpty() ? 0 : probation.stalledChecks + 1;
+        if (probation.stalledChecks > holdChecks && better.stream().allMatch(this::isAvoided)) {
             members.get(farBetter.get(0)).avoided = false;
+            holdChecks = Math.min(MAX_HOLD_CHECKS, Math.max(MIN_HOLD_CHECKS, 2 * holdChecks));
+            roundsSinceTakeBack = 0;
         }
         if (!better.stream().allMatch(this::isAvoided)) {
             probation.begin();
@@ -119,6 +133,7 @@ final class OutlierDetection {
         private boolean avoided;
         private int requiredRounds;
         private int goodRounds;
+        private int stalledChecks;
 
         void begin() {
             if (!avoided) {

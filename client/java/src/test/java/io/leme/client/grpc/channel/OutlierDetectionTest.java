@@ -94,6 +94,16 @@ class OutlierDetectionTest {
                 .containsExactly(STALLED, IN_USE, ON_PROBATION);
     }
 
+    @Test
+    void aStallThatFollowsTheClientHasToLastLongerEachTime() {
+        rounds(LOSSES_TO_LEAVE, 2, SILENT, SILENT);
+        assertThat(rounds(LOSSES_TO_LEAVE, SILENT, 2, SILENT)).startsWith(STALLED, IN_USE);
+
+        assertThat(rounds(OutlierDetection.MIN_HOLD_CHECKS, 2, SILENT, SILENT))
+                .startsWith(ON_PROBATION, IN_USE);
+        assertThat(rounds(LOSSES_TO_LEAVE + 1, 2, SILENT, SILENT)).startsWith(IN_USE, STALLED);
+    }
+
     private int probationAfterStall() {
         rounds(LOSSES_TO_LEAVE, SILENT, 2, 2);
         int count = 0;
