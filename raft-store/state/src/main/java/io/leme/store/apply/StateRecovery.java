@@ -5,7 +5,6 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.StateFormat;
-import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.files.StateDirectory;
 import java.nio.file.Path;
@@ -15,7 +14,7 @@ final class StateRecovery {
 
     private StateRecovery() {}
 
-    /// @throws UnknownFormatException when this release cannot read the state
+    /// @throws io.leme.store.storage.UnknownFormatException when this release cannot read the state
     static Backend open(StateDirectory directory, BackendFactory backends) {
         try {
             return recover(directory, backends);
