@@ -145,7 +145,10 @@ final class HealthJudge {
             case APPLY, RAFT -> hangs(part, own);
             case READS -> hangs(part, own) || own.readFailed();
             case SPACE -> own.space() == DiskSpace.FULL;
-            case NETWORK -> cutOffRounds >= CUT_OFF_ROUNDS;
+            case NETWORK ->
+                    cutOffRounds
+                            >= CUT_OFF_ROUNDS
+                                    * SchedulingDelay.patience(own.schedulingDelayNanos());
         };
     }
 
