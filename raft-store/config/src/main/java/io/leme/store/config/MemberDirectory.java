@@ -87,12 +87,21 @@ public final class MemberDirectory implements AutoCloseable {
         if (!Files.exists(mark)) {
             return Optional.empty();
         }
-        Properties properties = read(mark);
-        return Optional.of(
-                new Owner(
-                        id(properties.getProperty("member-id")),
-                        id(properties.getProperty("cluster-id")),
-                        founders(properties)));
+        try {
+            Properties properties = read(mark);
+            return Optional.of(
+                    new Owner(
+                            id(properties.getProperty("member-id")),
+                            id(properties.getProperty("cluster-id")),
+                            founders(properties)));
+        } catch (IllegalArgumentException malformed) {
+            throw problem(
+                    mark
+                            + """
+                            \sis damaged: put a good copy back, replace this member ('etcdctl member \
+                            remove' and 'add'), or restore a backup with 'leme snapshot restore'\
+                            """);
+        }
     }
 
     public Path path() {

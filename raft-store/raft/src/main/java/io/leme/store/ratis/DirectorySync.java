@@ -88,6 +88,11 @@ final class DirectorySync implements LogTasks.Steps {
         };
     }
 
+    /// Called before the state takes over a checkpoint, which may be beyond the end of the log.
+    void receivingCheckpoint() {
+        marker.forgetSynced();
+    }
+
     /// Called when the removal of the entries from `index` on is queued.
     void truncationQueued(long index) {
         truncations.add(index);

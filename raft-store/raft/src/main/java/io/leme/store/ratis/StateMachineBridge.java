@@ -119,7 +119,13 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
         division = ofThisMember;
         cache = new EntryCache(ofThisMember, SingleEntries::read);
         installation =
-                new CheckpointInstallation(state, ofThisMember, checkpoints, slow, flusher::flush);
+                new CheckpointInstallation(
+                        state,
+                        ofThisMember,
+                        checkpoints,
+                        slow,
+                        flusher::flush,
+                        directory::receivingCheckpoint);
     }
 
     @Override

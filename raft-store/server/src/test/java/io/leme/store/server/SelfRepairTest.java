@@ -51,6 +51,9 @@ class SelfRepairTest {
             a.stop();
             b.put("before " + damage);
             damage.applyTo(state(), ".sst");
+            Path known = a.directory.resolve("known-members");
+            Files.writeString(
+                    known, Files.readString(known, ISO_8859_1).replace(".0.", ". ."), ISO_8859_1);
 
             a.start(founders);
 
@@ -90,14 +93,14 @@ class SelfRepairTest {
         startThree();
         a.stop();
         damageLastEntry();
-        String vote = Files.readString(segments(a).resolve("raft-meta"));
+        long term = savedTerm();
 
         // At another port, the leader cannot refill it.
         a.start(founders, "--listen-peer-urls=http://127.0.0.1:0").stop();
 
         assertThat(a.directory.resolve("raft/refilling")).exists();
         assertThat(a.directory.resolve("raft/damaged")).isNotEmptyDirectory();
-        assertThat(segments(a).resolve("raft-meta")).hasContent(vote);
+        assertThat(savedTerm()).isGreaterThanOrEqualTo(term);
 
         a.start(founders).awaitReady();
         b.stop();
@@ -163,6 +166,16 @@ class SelfRepairTest {
         assertThat(a.all().getCount()).isOne();
     }
 
+    @Test
+    void aDamagedIdentityIsNamedWithTheWayOut() throws Exception {
+        a.start().stop();
+        Path file = a.directory.resolve("member.properties");
+        Files.writeString(file, Files.readString(file).replace("member-id", "member-ie"));
+
+        assertThatThrownBy(a::start)
+                .hasMessageContainingAll(file + " is damaged", "etcdctl member remove");
+    }
+
     private void startThree() throws Exception {
         for (InProcessMember member : List.of(a, b, c)) {
             member.start(founders, "--strict-reconfig-check=false");
@@ -180,6 +193,11 @@ class SelfRepairTest {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    private long savedTerm() throws IOException {
+        return Long.parseLong(
+                Files.readAllLines(segments(a).resolve("raft-meta")).get(1).replace("term=", ""));
     }
 
     private void damageLastEntry() throws IOException {

@@ -29,6 +29,7 @@ public final class CheckpointInstallation {
     private final CheckpointFetch checkpoints;
     private final Executor slow;
     private final Runnable flush;
+    private final Runnable beforeReceive;
 
     /// @param slow runs what may block, one after the other
     /// @param flush makes the state durable
@@ -37,12 +38,14 @@ public final class CheckpointInstallation {
             RaftServer.Division division,
             CheckpointFetch checkpoints,
             Executor slow,
-            Runnable flush) {
+            Runnable flush,
+            Runnable beforeReceive) {
         this.state = state;
         this.division = division;
         this.checkpoints = checkpoints;
         this.slow = slow;
         this.flush = flush;
+        this.beforeReceive = beforeReceive;
     }
 
     /// Completes with the position of the checkpoint when it is ready to replace the state.
@@ -112,6 +115,11 @@ public final class CheckpointInstallation {
     /// The state has to own the checkpoint before Ratis hears of it, because Ratis deletes the log
     /// then.
     private CompletableFuture<Void> receive(Path checkpoint) {
-        return CompletableFuture.runAsync(() -> state.receive(checkpoint), slow);
+        return CompletableFuture.runAsync(
+                () -> {
+                    beforeReceive.run();
+                    state.receive(checkpoint);
+                },
+                slow);
     }
 }

@@ -66,13 +66,14 @@ public final class RepairSource implements AutoCloseable {
         }
     }
 
-    /// A reply: whether the member leads (1 byte), its applied index (8 bytes), and the last
-    /// configuration in its log.
-    private record Answer(boolean leads, long applied, LogEntryProto configuration) {
+    /// A reply: whether the member leads (1 byte), its term and its applied index (8 bytes each),
+    /// and the last configuration in its log.
+    private record Answer(boolean leads, long term, long applied, LogEntryProto configuration) {
         byte[] encode() {
             byte[] entry = configuration.toByteArray();
-            return ByteBuffer.allocate(1 + Long.BYTES + entry.length)
+            return ByteBuffer.allocate(1 + 2 * Long.BYTES + entry.length)
                     .put((byte) (leads ? 1 : 0))
+                    .putLong(term)
                     .putLong(applied)
                     .put(entry)
                     .array();
@@ -80,7 +81,8 @@ public final class RepairSource implements AutoCloseable {
 
         static Answer decode(byte[] reply) throws IOException {
             ByteBuffer in = ByteBuffer.wrap(reply);
-            return new Answer(in.get() != 0, in.getLong(), LogEntryProto.parseFrom(in));
+            return new Answer(
+                    in.get() != 0, in.getLong(), in.getLong(), LogEntryProto.parseFrom(in));
         }
     }
 
@@ -91,6 +93,7 @@ public final class RepairSource implements AutoCloseable {
                     RaftConfiguration members = division.getRaftConf();
                     return new Answer(
                                     division.getInfo().isLeader(),
+                                    division.getInfo().getCurrentTerm(),
                                     division.getStateMachine().getLastAppliedTermIndex().getIndex(),
                                     LogProtoUtils.toLogEntryProto(
                                             members, null, members.getLogEntryIndex()))
@@ -113,6 +116,11 @@ public final class RepairSource implements AutoCloseable {
             }
         }
         return follower;
+    }
+
+    /// The present term of a member that has a quorum.
+    public long termOf(Member source) throws IOException {
+        return ask(source).term;
     }
 
     /// Fetches a state with all that is committed now, and prepares this member's log for it.

@@ -87,7 +87,8 @@ public final class AppliedMarker {
         file.putLong(SYNCED_AT, index).putLong(COMPLEMENT_AT, ~index);
     }
 
-    /// Called before the end of the log is removed. Returns when that is known on disk.
+    /// Called before the end of the log is removed, and before the state moves beyond that end.
+    /// Returns when this is known on disk.
     public void forgetSynced() {
         synced(-1);
         if (file instanceof MappedByteBuffer mapped) {
@@ -97,8 +98,17 @@ public final class AppliedMarker {
 
     /// The last entry that the log or the state must have; -1 if none is known.
     long lastOnDisk() {
+        return Math.max(position().index(), lastSynced());
+    }
+
+    /// Whether this marker knows of no way by which the state could have reached `index`.
+    boolean isOlderThan(long index) {
+        return lastSynced() >= 0 && lastOnDisk() < index;
+    }
+
+    private long lastSynced() {
         long synced = file.getLong(SYNCED_AT);
-        return Math.max(position().index(), file.getLong(COMPLEMENT_AT) == ~synced ? synced : -1);
+        return file.getLong(COMPLEMENT_AT) == ~synced ? synced : -1;
     }
 
     /// The last entry that was applied, in this process or before; [LogPosition#NONE] if unknown.

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 ///   have been on disk, however they look. Such a log needs a [LogRepair].
 /// - A log that ends before the state, or has another term at the state's last entry, is deleted:
 ///   the state came from another member, or was on disk before the log's last entries. Ratis would
-///   continue after the state, but in the log's last segment, which allows no gap.
+///   continue after the state, but in the log's last segment, which allows no gap. But a directory
+///   that knows nothing of such a state was rolled back, and needs a repair.
 /// - A truncation or a purge that was interrupted leaves gaps. The segments after the gap of a
 ///   truncation ([TruncationMarker]), and those before the gap of a purge, are deleted.
 ///
@@ -94,6 +95,12 @@ public final class LogInspection {
                     Part.LOG,
                     "the log in %s lacks entry %d, which was on disk"
                             .formatted(directory, marker.lastOnDisk()));
+        }
+        if (!segments.isEmpty() && next <= durable.index() && marker.isOlderThan(durable.index())) {
+            throw new UnusableLogException(
+                    Part.LOG,
+                    "the log in %s is an older copy: it ends with entry %d, the state with %d"
+                            .formatted(directory, next - 1, durable.index()));
         }
         if (!segments.isEmpty() && (next <= durable.index() || contradictsState)) {
             LOG.info("deleting the log, which the state supersedes; last entry {}", next - 1);

@@ -64,8 +64,11 @@ public final class LogRepair {
 
     /// Sets all entries aside. The member may have acknowledged some that it now lacks, so it
     /// withholds its vote until a leader has refilled it ([HistoryMarker]).
-    public void dropEntries() throws IOException {
+    ///
+    /// @param term that of the others, because the saved one may be from an older copy of the log
+    public void dropEntries(long term) throws IOException {
         HistoryMarker.markLost(settings.directory());
+        raiseTerm(term);
         setAside(Segment.in(segments));
         AppliedMarker.delete(settings.directory());
     }
@@ -73,11 +76,20 @@ public final class LogRepair {
     /// Prepares the log for a state that was fetched at `position`, which may be beyond its end.
     /// The member would otherwise miss the terms and the changes of members in between.
     public void prepareFor(LogPosition position, LogEntryProto configuration) throws IOException {
-        if (MetadataFile.readTerm(segments) < position.term()) {
-            MetadataFile.writeVote(segments, RaftStorageMetadata.valueOf(position.term(), null));
+        raiseTerm(position.term());
+        var marker = AppliedMarker.open(settings.directory());
+        if (marker.isOlderThan(position.index())) {
+            marker.forgetSynced();
         }
         MetadataFile.CONFIGURATION.write(segments, configuration.toByteArray());
         Directories.sync(segments);
+    }
+
+    private void raiseTerm(long term) throws IOException {
+        if (MetadataFile.readTerm(segments) < term) {
+            MetadataFile.writeVote(segments, RaftStorageMetadata.valueOf(term, null));
+            Directories.sync(segments);
+        }
     }
 
     /// Replaces the files of an earlier repair, so that they take no more space than one log.

@@ -65,6 +65,7 @@ public final class LogReset {
             }
         }
         LogPosition last = state.flush();
+        AppliedMarker.open(settings.directory()).forgetSynced();
         long term = Math.max(last.term(), MetadataFile.readTerm(settings.segments()));
         // Never entry 0, with which a new member would not have to fetch the state.
         return new LogPosition(Generations.next(term), Math.max(1, last.index() + 1));

@@ -159,6 +159,18 @@ class LogInspectionTest {
     }
 
     @Test
+    void aLogThatIsOlderThanTheStateIsRefusedUnlessItHasExpectedThatState() throws IOException {
+        var marker = AppliedMarker.open(directory.resolve("member1/raft"));
+        var inspection = new LogInspection(segment.getParent(), new LogPosition(TERM, 9), marker);
+
+        assertThatThrownBy(inspection::run).hasMessageContaining("is an older copy");
+        marker.forgetSynced();
+        inspection.run();
+
+        assertThat(segment).doesNotExist();
+    }
+
+    @Test
     void aTearBelowWhatWasOnDiskIsRefused() throws IOException {
         overwrite(whole.length - 6, new byte[6]);
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /// and that of a member that was away is behind until it has fetched a checkpoint. Both need the
 /// present addresses first.
 ///
-/// The file is the applied index (8 bytes) and the [ClusterDescription].
+/// The file is the applied index (8 bytes), the [ClusterDescription], and a CRC-32C of both, which
+/// earlier releases neither write nor read.
 ///
 /// Threads: any.
 public final class KnownCluster {
@@ -127,7 +129,7 @@ public final class KnownCluster {
     private void write(Dated dated) {
         Path draft = file.resolveSibling(FILE + ".new");
         try {
-            Files.write(draft, dated.encode());
+            Files.write(draft, withChecksum(dated.encode()));
             DurableFiles.sync(draft);
             DurableFiles.move(draft, file);
         } catch (IOException | StorageException failure) {
@@ -135,9 +137,27 @@ public final class KnownCluster {
         }
     }
 
+    private static byte[] withChecksum(byte[] content) {
+        var crc = new CRC32C();
+        crc.update(content);
+        return ByteBuffer.allocate(content.length + Integer.BYTES)
+                .put(content)
+                .putInt((int) crc.getValue())
+                .array();
+    }
+
     private static @Nullable Dated read(Path file) {
         try {
-            return Files.exists(file) ? Dated.decode(Files.readAllBytes(file)) : null;
+            if (!Files.exists(file)) {
+                return null;
+            }
+            byte[] stored = Files.readAllBytes(file);
+            Dated dated = Dated.decode(stored);
+            byte[] content = dated.encode();
+            if (stored.length > content.length && !Arrays.equals(stored, withChecksum(content))) {
+                throw new IOException("it fails its checksum");
+            }
+            return dated;
         } catch (IOException | MalformedBytesException failure) {
             LOG.warn("{} is ignored: {}", file, failure.toString());
             return null;

@@ -161,9 +161,8 @@ public final class SelfRepair {
             return "from this member's own files";
         } catch (UnusableLogException lost) {
             try (var source = new RepairSource(settings, others)) {
-                var _ = awaitQuorum(source);
+                log.dropEntries(source.termOf(awaitQuorum(source)));
             }
-            log.dropEntries();
             return "by setting its entries aside; this member withholds its vote until it is refilled";
         }
     }
