@@ -66,7 +66,7 @@ class ReturningMemberTest {
                         List.of(durable, leader.orderOf(termStart)), () -> rejoinAll(leader));
             }
         }
-        try (var threads = Executors.newCachedThreadPool()) {
+        try (var threads = Executors.newFixedThreadPool(4)) {
             for (var result : threads.invokeAll(leaders.values())) {
                 result.get();
             }
