@@ -15,7 +15,9 @@ import io.leme.store.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettings.Timing;
+import io.leme.store.ratis.log.FormerMembers;
 import io.leme.store.service.cluster.KnownCluster;
+import io.leme.store.storage.files.LogDirectory;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -92,7 +94,7 @@ public final class RatisSettingsFactory {
     }
 
     /// Each address at which another member may be found without the state and the log.
-    public static List<Member> otherMembers(StoreSettings settings) {
+    public static List<Member> otherMembers(StoreSettings settings) throws IOException {
         List<Member> all = new ArrayList<>();
         KnownCluster.savedPeerUrls(settings.member().dataDirectory())
                 .forEach((id, urls) ->
@@ -101,7 +103,9 @@ public final class RatisSettingsFactory {
                                 .forEach(url ->
                                         all.add(new Member(id, address(url), isSecure(url)))));
         settings.cluster().members().forEach(member -> all.add(member(member)));
+        Set<Long> former = FormerMembers.read(LogDirectory.in(settings.member().dataDirectory()));
         return all.stream()
+                .filter(member -> !former.contains(member.id()))
                 .filter(member -> member.id() != settings.member().id())
                 .distinct()
                 .toList();

@@ -176,6 +176,25 @@ class SelfRepairTest {
                 .hasMessageContainingAll(file + " is damaged", "etcdctl member remove");
     }
 
+    @Test
+    void aForcedNewClusterIsNotRepairedFromTheMembersThatItHasLeft() throws Exception {
+        startThree();
+        a.stop();
+        a.start(founders, "--force-new-cluster").awaitReady();
+        a.stop();
+        for (int i = 0; i < 10; i++) {
+            b.put("old cluster");
+        }
+        FileDamage.CUT.applyTo(state(), ".sst");
+
+        assertThatThrownBy(() -> a.start(founders))
+                .hasMessageContaining("there is no other member");
+        // Their terms still tell.
+        Files.delete(a.directory.resolve("raft/former-members"));
+        assertThatThrownBy(() -> a.start(founders, IMPATIENT[0], IMPATIENT[1]))
+                .hasMessageContaining("confirms a quorum");
+    }
+
     private void startThree() throws Exception {
         for (InProcessMember member : List.of(a, b, c)) {
             member.start(founders, "--strict-reconfig-check=false");

@@ -167,6 +167,9 @@ public final class RepairSource implements AutoCloseable {
                 == null) {
             throw new IOException("this member is not in its configuration");
         }
+        if (!new LogRepair(settings).isContinuedBy(answer.term, answer.applied)) {
+            throw new IOException("it lacks entries that this member has applied");
+        }
         return answer;
     }
 

@@ -62,6 +62,16 @@ public final class LogRepair {
         return last.isPresent() && last.getAsLong() <= covered;
     }
 
+    /// Whether a quorum in `term` that has applied entry `applied` can be of this member's cluster.
+    /// The ids alone do not say so after a forced new cluster ([Generations]) or a restore.
+    public boolean isContinuedBy(long term, long applied) throws IOException {
+        long ownTerm = MetadataFile.readTerm(segments);
+        LogPosition own = AppliedMarker.open(settings.directory()).position();
+        return !Generations.isEarlier(term, ownTerm)
+                && term >= own.term()
+                && applied >= own.index();
+    }
+
     /// Sets all entries aside. The member may have acknowledged some that it now lacks, so it
     /// withholds its vote until a leader has refilled it ([HistoryMarker]).
     ///
