@@ -16,6 +16,7 @@ import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -53,12 +54,15 @@ final class Testbed implements AutoCloseable {
                 new FaultyClusterSettings(
                         store, 3, Duration.ofSeconds(1), SNAPSHOT_COUNT, diskImages, false);
         cluster = closer.add(FaultyCluster.start(settings, directory));
+        // Its own warm-up would compete with the clients for minutes.
+        var gatewayOptions = new ArrayList<>(plan.javaOptions());
+        gatewayOptions.add("-Dleme.gateway.warmUp=false");
         gateway =
                 closer.add(
                         new FaultyGateway(
                                 directory.resolve("gateway"),
                                 cluster.clientUrls(),
-                                plan.javaOptions(),
+                                gatewayOptions,
                                 List.of()));
         configMaps = closer.add(new ConfigMapRequests(gateway.server().awaitReady().endpoint()));
     }
