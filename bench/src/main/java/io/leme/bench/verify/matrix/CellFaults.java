@@ -112,7 +112,7 @@ record CellFaults(Testbed servers) {
                 victim.release();
             }
 
-            /// etcd replicates from memory, so only the copy of the state shows its purge.
+            // etcd replicates from memory, so only the copy of the state shows its purge.
             @Override
             public boolean tookEffect() throws IOException {
                 return servers.plan().isEtcd()

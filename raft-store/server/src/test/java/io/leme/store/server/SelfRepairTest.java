@@ -47,11 +47,14 @@ class SelfRepairTest {
     @Test
     void aDamagedStateIsCopiedFromTheOthersUpToTheLimit() throws Exception {
         startThree();
+        Path known = a.directory.resolve("known-members");
+        Eventually.eventually(
+                Duration.ofMinutes(2), "the members are saved", () -> Files.exists(known));
         for (FileDamage damage : FileDamage.values()) {
             a.stop();
             b.put("before " + damage);
             damage.applyTo(state(), ".sst");
-            Path known = a.directory.resolve("known-members");
+
             Files.writeString(
                     known, Files.readString(known, ISO_8859_1).replace(".0.", ". ."), ISO_8859_1);
 
