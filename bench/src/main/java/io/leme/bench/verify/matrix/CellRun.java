@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /// Runs one cell: places the clients, holds the fault until their service is decided, and waits for
 /// the members to recover.
 final class CellRun {
-    private static final int PLACEMENT_ATTEMPTS = 5;
+    private static final int PLACEMENT_ATTEMPTS = 3;
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
 
     /// As in the systemd unit of a release.
@@ -44,7 +44,9 @@ final class CellRun {
     }
 
     /// The victim is the member that the gateway uses, because only a failure moves a gateway.
-    static CellResult run(Testbed servers, MatrixFault kind, VictimRole role)
+    ///
+    /// @return empty if the clients do not stay with one member, so that no fault has begun
+    static Optional<CellResult> run(Testbed servers, MatrixFault kind, VictimRole role)
             throws IOException, InterruptedException {
         CellFaults.Trigger trigger = new CellFaults(servers).prepare(kind);
         for (int i = 0; i < PLACEMENT_ATTEMPTS; i++) {
@@ -52,11 +54,12 @@ final class CellRun {
             servers.assign(victim, role);
             try (var clients = CellClients.start(servers, victim)) {
                 if (clients.useVictim() && servers.hasRole(victim, role)) {
-                    return new CellRun(servers, victim, clients, trigger).finish(kind, role);
+                    return Optional.of(
+                            new CellRun(servers, victim, clients, trigger).finish(kind, role));
                 }
             }
         }
-        throw new IOException("the clients do not stay with a healthy " + role);
+        return Optional.empty();
     }
 
     private CellResult finish(MatrixFault kind, VictimRole role)

@@ -5,10 +5,19 @@ import io.leme.client.error.StoreException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Runs the cells one after the other, on the same servers for as long as these are whole.
 public record FaultMatrix(MatrixPlan plan, Consumer<String> progress) {
+    /// The state in which a cell leaves its servers.
+    private enum Reuse {
+        POSSIBLE,
+        IMPOSSIBLE,
+        /// The cell has not begun, because its clients use different members.
+        CLIENTS_SCATTERED
+    }
+
     private record Cell(MatrixFault fault, VictimRole role) {
         @Override
         public String toString() {
@@ -32,34 +41,42 @@ public record FaultMatrix(MatrixPlan plan, Consumer<String> progress) {
             progress.accept("Starting three members and a gateway");
             try (var data = DataDirectory.create(plan.directory());
                     var servers = Testbed.start(plan, diskImages, data.path())) {
-                boolean reusable = true;
-                while (reusable && !cells.isEmpty()) {
+                Reuse reuse = Reuse.POSSIBLE;
+                for (int done = 0; reuse == Reuse.POSSIBLE && !cells.isEmpty(); done++) {
                     Cell cell = cells.remove();
                     progress.accept("%d of %d: %s".formatted(total - cells.size(), total, cell));
-                    reusable = run(cell, servers, data, report);
+                    reuse = run(cell, servers, data, report);
+                    if (reuse == Reuse.CLIENTS_SCATTERED && done > 0) {
+                        cells.addFirst(cell);
+                    } else if (reuse == Reuse.CLIENTS_SCATTERED) {
+                        report.abort(cell.toString(), "the clients do not stay with one member");
+                    }
                 }
             }
         }
         return report;
     }
 
-    /// @return whether the servers are fit for another cell
-    private boolean run(Cell cell, Testbed servers, DataDirectory data, MatrixReport report)
+    private Reuse run(Cell cell, Testbed servers, DataDirectory data, MatrixReport report)
             throws IOException, InterruptedException {
         boolean whole = false;
         try {
-            CellResult result = CellRun.run(servers, cell.fault, cell.role);
+            Optional<CellResult> measured = CellRun.run(servers, cell.fault, cell.role);
+            if (measured.isEmpty()) {
+                return Reuse.CLIENTS_SCATTERED;
+            }
+            CellResult result = measured.get();
             report.add(result);
             progress.accept("  " + result.row() + " " + result.service().details());
             whole = result.aftermath() instanceof Aftermath.Whole && result.losses().isEmpty();
             if (whole && result.passed()) {
-                return true;
+                return Reuse.POSSIBLE;
             }
         } catch (IOException | StoreException failure) {
             report.abort(cell.toString(), String.valueOf(failure.getMessage()));
             progress.accept("  Aborted: " + failure.getMessage());
         }
         progress.accept("  Logs: " + data.copyLogsTo(plan.output().resolve(cell.toString())));
-        return whole;
+        return whole ? Reuse.POSSIBLE : Reuse.IMPOSSIBLE;
     }
 }
