@@ -18,7 +18,6 @@ final class OutlierDetection {
     static final int MAX_PROBATION_ROUNDS = 320;
     static final int MIN_HOLD_CHECKS = 10;
     private static final int MAX_HOLD_CHECKS = 80;
-    private static final int ROUNDS_THAT_END_HOLD = 120;
 
     /// The newest first.
     private final Deque<ProbeRound> rounds = new ArrayDeque<>();
@@ -28,7 +27,8 @@ final class OutlierDetection {
     /// Checks for which a stall has to last before an avoided member is taken back early.
     private int holdChecks;
 
-    private long roundsSinceTakeBack;
+    /// Rounds since then in which the members in use have kept up under this client's load.
+    private long calmRounds;
 
     enum EndpointStanding {
         IN_USE,
@@ -50,7 +50,7 @@ final class OutlierDetection {
             ProbeRound oldest = rounds.removeLast();
             all().forEach(member -> members.get(member).count(keepsUp(oldest, member, now)));
         }
-        if (++roundsSinceTakeBack > ROUNDS_THAT_END_HOLD) {
+        if (!hasSuspect(now) && ++calmRounds >= WINDOW_ROUNDS) {
             holdChecks = 0;
         }
         ProbeRound round = new ProbeRound(now);
@@ -69,8 +69,8 @@ final class OutlierDetection {
 
     /// Updates the standing of a member. If it stalls, and only avoided members do better, one of
     /// them is taken back early. Slowness is no reason for that, because it may come from this
-    /// client's own load, which would follow it from member to member. A stall may too, so each
-    /// further one has to last twice as long.
+    /// client's own load, which would follow it from member to member. A stall may too, so each one
+    /// that follows at once has to last twice as long.
     EndpointStanding judge(int member, long now) {
         Probation probation = members.get(member);
         List<Integer> better = all().filter(other -> isBehind(member, other, now)).boxed().toList();
@@ -78,10 +78,12 @@ final class OutlierDetection {
                 better.stream().filter(other -> stalls(member, other, now)).toList();
         probation.stalledChecks =
                 probation.avoided || farBetter.isEmpty() ? 0 : probation.stalledChecks + 1;
-        if (probation.stalledChecks > holdChecks && better.stream().allMatch(this::isAvoided)) {
+        // A refusal does not come from load.
+        int hold = rounds.stream().anyMatch(round -> round.isFailedBy(member)) ? 0 : holdChecks;
+        if (probation.stalledChecks > hold && better.stream().allMatch(this::isAvoided)) {
             members.get(farBetter.get(0)).avoided = false;
             holdChecks = Math.min(MAX_HOLD_CHECKS, Math.max(MIN_HOLD_CHECKS, 2 * holdChecks));
-            roundsSinceTakeBack = 0;
+            calmRounds = 0;
         }
         if (!better.stream().allMatch(this::isAvoided)) {
             probation.begin();

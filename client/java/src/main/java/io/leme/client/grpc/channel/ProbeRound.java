@@ -36,6 +36,11 @@ final class ProbeRound {
         return result != null && result.ending() == Ending.ANSWERED;
     }
 
+    boolean isFailedBy(int member) {
+        ProbeResult result = results.get(member);
+        return result != null && result.ending() == Ending.FAILED;
+    }
+
     /// Whether `winner` has answered, and `loser` has failed or takes several times as long.
     boolean loses(int loser, int winner, long now) {
         ProbeResult better = result(winner, now);

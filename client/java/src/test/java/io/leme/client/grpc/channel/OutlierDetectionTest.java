@@ -104,6 +104,16 @@ class OutlierDetectionTest {
         assertThat(rounds(LOSSES_TO_LEAVE + 1, 2, SILENT, SILENT)).startsWith(IN_USE, STALLED);
     }
 
+    @Test
+    void aRefusalAndAStallAfterCalmRoundsAreNotTakenForLoad() {
+        rounds(LOSSES_TO_LEAVE, 2, SILENT, SILENT);
+        rounds(LOSSES_TO_LEAVE, SILENT, 2, SILENT);
+        assertThat(rounds(LOSSES_TO_LEAVE + 1, 2, FAILS, SILENT)).startsWith(IN_USE, STALLED);
+
+        rounds(2 * WINDOW_ROUNDS, 2, SILENT, SILENT);
+        assertThat(rounds(LOSSES_TO_LEAVE, SILENT, 2, SILENT)).startsWith(STALLED, IN_USE);
+    }
+
     private int probationAfterStall() {
         rounds(LOSSES_TO_LEAVE, SILENT, 2, 2);
         int count = 0;
