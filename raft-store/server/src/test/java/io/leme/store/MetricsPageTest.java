@@ -144,7 +144,8 @@ class MetricsPageTest {
 
         assertThat(
                         Pattern.compile(
-                                        "((?:etcd|grpc|process|leme_store(?!_follow))_\\w+?)(_bucket)?\\{")
+                                        "((?:etcd|grpc|process"
+                                                + "|leme_store(?!_follow))_\\w+?)(_bucket)?\\{")
                                 .matcher(queries)
                                 .results())
                 .map(found -> found.group(1))

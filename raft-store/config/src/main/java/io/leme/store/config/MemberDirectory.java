@@ -97,10 +97,9 @@ public final class MemberDirectory implements AutoCloseable {
         } catch (IllegalArgumentException malformed) {
             throw problem(
                     mark
-                            + """
-                            \sis damaged: put a good copy back, replace this member ('etcdctl member \
-                            remove' and 'add'), or restore a backup with 'leme snapshot restore'\
-                            """);
+                            + " is damaged: put a good copy back, replace this member"
+                            + " ('etcdctl member remove' and 'add'), or restore a backup"
+                            + " with 'leme snapshot restore'");
         }
     }
 

@@ -108,8 +108,8 @@ public final class DiskMonitor {
         if (fullNow && !full) {
             LOG.warn(
                     "{}: this member refuses writes that need space. Delete keys, compact and"
-                            + " defragment, or enlarge the disk; then disarm the alarm NOSPACE if it"
-                            + " is raised",
+                            + " defragment, or enlarge the disk; then disarm the alarm NOSPACE if"
+                            + " it is raised",
                     room);
         } else if (full && !fullNow) {
             LOG.info("space is available again: {}", room);

@@ -163,7 +163,7 @@ public final class SelfRepair {
             try (var source = new RepairSource(settings, others)) {
                 log.dropEntries(source.termOf(awaitQuorum(source)));
             }
-            return "by setting its entries aside; this member withholds its vote until it is refilled";
+            return "by setting its entries aside; this member does not vote until it is refilled";
         }
     }
 
