@@ -15,6 +15,7 @@ import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.CorruptionException;
+import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.TarReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -251,12 +252,17 @@ final class FakeCluster {
 
         @Override
         public void verifyFiles(TarReader base) throws IOException {
-            base.inspect(
-                    Files.createTempDirectory(directory, "check"),
-                    Long.MAX_VALUE,
-                    file -> {
-                        throw new CorruptionException(file.toString());
-                    });
+            Path work = Files.createTempDirectory(directory, "check");
+            try {
+                base.inspect(
+                        work,
+                        Long.MAX_VALUE,
+                        file -> {
+                            throw new CorruptionException(file.toString());
+                        });
+            } finally {
+                DurableFiles.deleteTree(work);
+            }
         }
 
         @Override

@@ -29,6 +29,7 @@ class AppliedMarkerTest {
     @Test
     void aDamagedMarkerCountsAsNone() throws IOException {
         AppliedMarker.open(directory).advance(LAST);
+        AppliedMarker.open(directory).synced(9);
         Path file = directory.resolve("applied");
         byte[] intact = Files.readAllBytes(file);
 
@@ -36,7 +37,11 @@ class AppliedMarkerTest {
             byte[] damaged = intact.clone();
             damaged[at] ^= 8;
             Files.write(file, damaged);
-            assertThat(AppliedMarker.open(directory).position()).isEqualTo(LogPosition.NONE);
+
+            // The position has the first 20 bytes, and the synced index the last 16.
+            AppliedMarker marker = AppliedMarker.open(directory);
+            assertThat(marker.position()).isEqualTo(at < 20 ? LogPosition.NONE : LAST);
+            assertThat(marker.lastOnDisk()).isEqualTo(at < 24 ? 9 : LAST.index());
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.log.AppliedMarker;
 import io.leme.store.ratis.log.LogInspection;
+import io.leme.store.ratis.log.MetadataFile;
 import io.leme.store.ratis.log.SingleEntries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.AfterEach;
@@ -78,6 +80,7 @@ final class SegmentChannelTest {
         try (var torn = FileChannel.open(file, StandardOpenOption.WRITE)) {
             torn.truncate(bytes - 5000);
         }
+        MetadataFile.writeVote(directory, RaftStorageMetadata.getDefault());
 
         new LogInspection(directory, LogPosition.NONE, AppliedMarker.inMemory()).run();
 
