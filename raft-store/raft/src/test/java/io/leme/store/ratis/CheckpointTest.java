@@ -11,6 +11,7 @@ import io.leme.store.consensus.ReadIndex;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -132,10 +133,28 @@ class CheckpointTest {
     /// As after a crash between the arrival of a copy and its way into the state's place.
     @Test
     void whoHasTheCopyAndAnOldLogGoesOn() throws IOException {
-        Path state = directory.resolve("member" + away).resolve("lines");
-        cluster.leaderAmong(cluster.others(away)).state().flush();
-        Path newer = directory.resolve("member" + leader().leadership().self()).resolve("lines");
-        Files.copy(newer, state, StandardCopyOption.REPLACE_EXISTING);
+        Path log = cluster.settings(away).directory();
+        Path oldLog = directory.resolve("old-log");
+        Cluster.copy(log, oldLog);
+        cluster.isolate(away);
+        cluster.start(away);
+        cluster.node(away)
+                .state()
+                .whenReceived(() -> {
+                    try {
+                        Files.copy(
+                                log.resolve("applied"),
+                                oldLog.resolve("applied"),
+                                StandardCopyOption.REPLACE_EXISTING);
+                    } catch (IOException failure) {
+                        throw new UncheckedIOException(failure);
+                    }
+                });
+        cluster.reconnect(away);
+        eventually("it has the copy", this::equalsTheLeader);
+        cluster.stop(away);
+        Directories.delete(log);
+        Files.move(oldLog, log);
 
         cluster.start(away);
 
