@@ -125,6 +125,16 @@ class ChangingVotersTest {
     }
 
     @Test
+    void aConfigurationThatReplacesAnEntryIsInForce() {
+        start(3, 2);
+        leader.send(message(TERM - 1, write(TERM - 1, 0)));
+
+        leader.send(message(TERM, voters(0, List.of(1, 2), List.of(1, 2, 3))));
+
+        assertThat(member.getRaftConf().getCurrentPeers()).hasSize(2);
+    }
+
+    @Test
     void theFirstEntryOfADeposedLeaderIsNotCommittedByAHeartbeat() {
         start(3, 2);
         leader.send(message(TERM, voters(0, List.of(1, 2, 3), STABLE)));

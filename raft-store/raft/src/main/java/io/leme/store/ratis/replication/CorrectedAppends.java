@@ -26,7 +26,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /// - A member that joins starts its election timer only when the leader says so, a round trip after
 ///   it has got its vote. If the leader is lost before, the member with the longest log would never
 ///   stand.
-/// - It forgets configurations when entries come again ([ForgottenConfigurations]).
+/// - It forgets configurations when entries come again or replace others
+///   ([ForgottenConfigurations]).
 ///
 /// Tests: `ChangingVotersTest`, `ReturningMemberTest`.
 ///
@@ -54,8 +55,18 @@ public final class CorrectedAppends implements RaftServerAsynchronousProtocol {
         try {
             return ratis.appendEntriesAsync(corrected);
         } finally {
+            restoreConfigurationsOf(request);
             if (lastIndex(request) < configuration) {
                 ForgottenConfigurations.restore(division, lastIndex(request) + 1, configuration);
+            }
+        }
+    }
+
+    private void restoreConfigurationsOf(AppendEntriesRequestProto request) throws IOException {
+        for (LogEntryProto entry : request.getEntriesList()) {
+            if (entry.hasConfigurationEntry()
+                    && division.getRaftLog().contains(TermIndex.valueOf(entry))) {
+                ForgottenConfigurations.restore(division, entry.getIndex(), entry.getIndex());
             }
         }
     }

@@ -9,14 +9,15 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /// Restores configurations that Ratis has dropped although they are still in the log.
 ///
 /// A follower of Ratis 3.3.0 drops all configurations from the first entry of a message on, also
-/// when the message is a late copy and replaces nothing. It would count votes by older members than
-/// its log has.
+/// when the message is a late copy and replaces nothing. If the message does replace entries, their
+/// removal drops the configurations of the message itself. It would count votes by older members
+/// than its log has.
 ///
 /// Test: `ChangingVotersTest`.
 public final class ForgottenConfigurations {
     private ForgottenConfigurations() {}
 
-    /// Called after a message that ends before the configuration that was in force, at `last`.
+    /// Puts those of the entries from `first` to `last` in force, unless a later one is.
     public static void restore(RaftServer.Division division, long first, long last)
             throws IOException {
         RaftServerImpl server = (RaftServerImpl) division;
