@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -39,6 +40,7 @@ public final class HealthExchange {
     private final ElectionTimeout timeout;
     private final Map<Long, Contact> contacts = new ConcurrentHashMap<>();
     private volatile byte[] own;
+    private volatile Set<HealthReport.Flag> sentFlags = Set.of();
 
     /// @param clock stands still while this member reads no messages, so that its own stall is not
     ///   taken for the silence of others
@@ -76,10 +78,23 @@ public final class HealthExchange {
         return Optional.ofNullable(contacts.get(member)).flatMap(contact -> contact.report);
     }
 
-    /// Calls each member of the last view.
+    /// Calls each member of the last view. While there is no news, every second call is left out,
+    /// because under a light load these calls are a noticeable part of all messages.
     void send(HealthReport report) {
+        boolean news =
+                !report.flags().equals(sentFlags)
+                        || !report.isFit()
+                        || report.has(HealthReport.Flag.COMPARES_SYNCS)
+                        || !report.unreached().isEmpty();
+        sentFlags = report.flags();
         own = report.encode();
-        contacts.values().forEach(Contact::call);
+        for (Contact contact : contacts.values()) {
+            if (contact.justAnswered.getAndSet(false) && !news) {
+                contact.skip();
+            } else {
+                contact.call();
+            }
+        }
     }
 
     /// A member counts as silent after three rounds, or later if the election timeout has grown.
@@ -115,12 +130,19 @@ public final class HealthExchange {
 
     private final class Contact {
         private final long member;
+        private final AtomicBoolean justAnswered = new AtomicBoolean();
         private volatile Optional<HealthReport> report = Optional.empty();
         private volatile long heardNanos;
         private volatile long answeredNanos = clock.nanos();
 
         Contact(long member) {
             this.member = member;
+        }
+
+        /// A round without a call does not count as silence.
+        void skip() {
+            answeredNanos = clock.nanos();
+            heardNanos = answeredNanos;
         }
 
         void call() {
@@ -142,6 +164,7 @@ public final class HealthExchange {
             if (latest.member() == member) {
                 answeredNanos = clock.nanos();
                 heard(latest);
+                justAnswered.set(true);
             }
         }
 
