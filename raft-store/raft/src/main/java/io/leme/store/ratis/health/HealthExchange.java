@@ -81,20 +81,25 @@ public final class HealthExchange {
     /// Calls each member of the last view. While there is no news, every second call is left out,
     /// because under a light load these calls are a noticeable part of all messages.
     void send(HealthReport report) {
-        boolean news =
-                !report.flags().equals(sentFlags)
-                        || !report.isFit()
-                        || report.has(HealthReport.Flag.COMPARES_SYNCS)
-                        || !report.unreached().isEmpty();
+        boolean news = !report.flags().equals(sentFlags) || showsTrouble(report);
         sentFlags = report.flags();
         own = report.encode();
         for (Contact contact : contacts.values()) {
-            if (contact.justAnswered.getAndSet(false) && !news) {
+            // A member whose own calls are blocked hears of the others only by theirs.
+            boolean needed =
+                    news || contact.report.filter(HealthExchange::showsTrouble).isPresent();
+            if (contact.justAnswered.getAndSet(false) && !needed) {
                 contact.skip();
             } else {
                 contact.call();
             }
         }
+    }
+
+    private static boolean showsTrouble(HealthReport report) {
+        return !report.isFit()
+                || report.has(HealthReport.Flag.COMPARES_SYNCS)
+                || !report.unreached().isEmpty();
     }
 
     /// A member counts as silent after three rounds, or later if the election timeout has grown.
