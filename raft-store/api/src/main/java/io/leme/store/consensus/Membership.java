@@ -31,6 +31,10 @@ public interface Membership {
     /// leader knows.
     double progress(long id);
 
+    /// Whether a member is a learner of the log, or a change that gives it its vote may not be
+    /// committed yet.
+    boolean mayLackVote(long id);
+
     /// Whether a committed entry of the log has removed a member. Only the leader knows.
     boolean isRemoved(long id);
 

@@ -157,6 +157,14 @@ final class RatisMembership implements Membership {
     }
 
     @Override
+    public boolean mayLackVote(long id) {
+        RaftConfiguration members = server.division().getRaftConf();
+        return members.getLogEntryIndex() > server.division().getRaftLog().getLastCommittedIndex()
+                || !members.getPreviousPeers().isEmpty()
+                || members.getPeer(PeerIds.peer(id), RaftPeerRole.LISTENER) != null;
+    }
+
+    @Override
     public boolean isRemoved(long id) {
         RaftConfiguration members = server.division().getRaftConf();
         long committed = server.division().getRaftLog().getLastCommittedIndex();

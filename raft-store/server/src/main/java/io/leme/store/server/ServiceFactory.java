@@ -176,7 +176,7 @@ public final class ServiceFactory {
                 asCaller::bound,
                 node.leadership(),
                 node.peerCalls(),
-                node.membership()::progress);
+                node.membership());
     }
 
     private ClientPort.MaintenanceServices maintenance(

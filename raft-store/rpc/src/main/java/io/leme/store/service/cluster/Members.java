@@ -7,6 +7,7 @@ import io.leme.store.command.Result;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.LongToDoubleFunction;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -34,7 +35,13 @@ public final class Members {
     /// `readyPercentThreshold`).
     private static final double READY_PROGRESS = 0.9;
 
+    /// A promotion waits for Raft's configuration for five seconds at most.
+    private static final int VOTE_CHECKS = 250;
+
+    private static final long VOTE_CHECK_MILLIS = 20;
+
     private final Settings settings;
+    private final Membership log;
     private final Supplier<MemberRegistry> registry;
     private final ReadIndex readIndex;
     private final Supplier<Proposer> proposers;
@@ -59,7 +66,6 @@ public final class Members {
     }
 
     /// @param proposers returns a proposer for the current caller
-    /// @param progress the part of the log that a follower has, from 0 to 1, on the leader
     public Members(
             Settings settings,
             Supplier<MemberRegistry> registry,
@@ -67,13 +73,14 @@ public final class Members {
             Supplier<Proposer> proposers,
             Leadership leadership,
             PeerCalls peers,
-            LongToDoubleFunction progress) {
+            Membership log) {
+        this.log = log;
         this.settings = settings;
         this.registry = registry;
         this.readIndex = readIndex;
         this.proposers = proposers;
         this.self = leadership.self();
-        this.probe = new MemberProbe(leadership, peers, progress);
+        this.probe = new MemberProbe(leadership, peers, log::progress);
         this.strict = new StrictReconfigCheck(probe);
     }
 
@@ -222,7 +229,8 @@ public final class Members {
                 .thenCompose(_ -> bound.propose(new MemberChange.Update(id, urls)));
     }
 
-    /// Promotes a learner. The counters cover requests to this member, whether it leads or not.
+    /// Promotes a learner, and completes when it votes, because the caller may stop another member
+    /// next. The counters cover requests to this member, whether it leads or not.
     public CompletableFuture<Result> promote(long id) {
         return promotions.counted(proposePromotion(id));
     }
@@ -237,7 +245,9 @@ public final class Members {
                 .await()
                 .thenCompose(passed -> {
                     if (!require(id).learner()) {
-                        return StoreError.NOT_A_LEARNER.failedFuture();
+                        // A caller that repeats its request takes this error for a success.
+                        return awaitVote(id, VOTE_CHECKS)
+                                .thenCompose(_ -> StoreError.NOT_A_LEARNER.failedFuture());
                     }
                     return probe.progress(id).thenCompose(share -> promote(bound, id, share));
                 });
@@ -249,7 +259,20 @@ public final class Members {
         }
         return settings.strict && !StrictReconfigCheck.mayPromote(list())
                 ? StoreError.NOT_ENOUGH_STARTED.failedFuture()
-                : proposer.propose(new MemberChange.Promote(id));
+                : proposer.propose(new MemberChange.Promote(id))
+                        .thenCompose(result -> awaitVote(id, VOTE_CHECKS).thenApply(_ -> result));
+    }
+
+    private CompletableFuture<Void> awaitVote(long id, int checksLeft) {
+        if (!log.mayLackVote(id)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (checksLeft == 0) {
+            return StoreError.TIMEOUT.failedFuture();
+        }
+        return new CompletableFuture<Integer>()
+                .completeOnTimeout(checksLeft - 1, VOTE_CHECK_MILLIS, TimeUnit.MILLISECONDS)
+                .thenCompose(left -> awaitVote(id, left));
     }
 
     private void requireUnused(List<String> urls, long owner) {

@@ -3,17 +3,17 @@ package io.leme.store.service.cluster;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerEndpoint;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A log whose members are a list. A change lasts until the test ends it.
 final class ListedMembership implements Membership {
-    final List<Peer> peers = new ArrayList<>();
+    final List<Peer> peers = new CopyOnWriteArrayList<>();
     final Map<Long, String> known = new HashMap<>();
     final Set<String> answering = new HashSet<>();
     final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -52,6 +52,11 @@ final class ListedMembership implements Membership {
     @Override
     public double progress(long id) {
         return progress;
+    }
+
+    @Override
+    public boolean mayLackVote(long id) {
+        return peers.stream().anyMatch(peer -> peer.id() == id && peer.learner());
     }
 
     @Override

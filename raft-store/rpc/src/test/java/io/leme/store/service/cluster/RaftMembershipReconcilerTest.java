@@ -76,6 +76,6 @@ class RaftMembershipReconcilerTest {
                 () -> command -> CompletableFuture.failedFuture(new IllegalStateException()),
                 leadership,
                 peers,
-                id -> 1);
+                new ListedMembership());
     }
 }
