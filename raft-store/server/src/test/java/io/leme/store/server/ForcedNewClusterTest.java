@@ -82,10 +82,10 @@ class ForcedNewClusterTest {
                     .isThrownBy(() -> ForcedNewCluster.run(a.settings(founders, FORCE)))
                     .withMessageContaining("in use");
             a.stop();
-            Path obstacle = Files.createDirectory(a.directory.resolve("raft/former-members.new"));
+            Path obstacle = Files.createDirectory(a.directory.resolve("raft/former-members.tmp"));
             assertThatExceptionOfType(InvalidSettingsException.class)
                     .isThrownBy(() -> a.start(founders, FORCE))
-                    .withMessageContaining("former-members.new");
+                    .withMessageContaining("former-members.tmp");
             Files.delete(obstacle);
 
             a.start(founders).awaitReady();

@@ -1,9 +1,11 @@
 package io.leme.store.ratis.log;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,16 +22,26 @@ public final class FormerMembers {
         if (!Files.exists(file)) {
             return Set.of();
         }
-        return Files.readAllLines(file).stream()
-                .map(id -> Long.parseUnsignedLong(id, 16))
-                .collect(Collectors.toUnmodifiableSet());
+        try {
+            return Files.readAllLines(file).stream()
+                    .map(id -> Long.parseUnsignedLong(id, 16))
+                    .collect(Collectors.toUnmodifiableSet());
+        } catch (NumberFormatException | CharacterCodingException damaged) {
+            throw new IOException(
+                    file
+                            + " is damaged. Delete it once the members that --force-new-cluster left"
+                            + " behind are stopped for good",
+                    damaged);
+        }
     }
 
     static void write(Path directory, Set<Long> members) throws IOException {
-        Path draft = directory.resolve(FILE + ".new");
-        Files.write(draft, members.stream().map(Long::toHexString).sorted().toList());
-        Directories.sync(draft);
-        Files.move(draft, directory.resolve(FILE), StandardCopyOption.ATOMIC_MOVE);
+        String lines =
+                members.stream()
+                        .map(id -> Long.toHexString(id) + "\n")
+                        .sorted()
+                        .collect(Collectors.joining());
+        Directories.replace(directory.resolve(FILE), lines.getBytes(UTF_8));
         Directories.sync(directory);
     }
 }

@@ -127,11 +127,8 @@ public final class KnownCluster {
 
     /// A failure does not stop the member, because the state and the others know the same.
     private void write(Dated dated) {
-        Path draft = file.resolveSibling(FILE + ".new");
         try {
-            Files.write(draft, withChecksum(dated.encode()));
-            DurableFiles.sync(draft);
-            DurableFiles.move(draft, file);
+            DurableFiles.write(file, withChecksum(dated.encode()));
         } catch (IOException | StorageException failure) {
             LOG.warn("cannot write {}: {}", file, failure.toString());
         }

@@ -7,8 +7,9 @@ import io.leme.store.offline.prefix.KeyAction;
 import io.leme.store.offline.prefix.PrefixRestore;
 import io.leme.store.offline.prefix.TargetStore;
 import io.leme.store.rpc.RemoteTargetStore;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StateFormat;
-import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,8 +34,8 @@ record PrefixOptions(CommandLine line, ClientOptions client) {
         try (var target = new RemoteTargetStore(client.members())) {
             Path files = Files.createDirectory(work.resolve("state"));
             source.fill(files);
-            try (RocksBackend state = RocksBackend.open(files)) {
-                state.verifyCopy(VerificationProgress.NONE);
+            BackendFactory backends = RocksBackend::open;
+            try (Backend state = backends.openVerified(files)) {
                 StateFormat.check(state);
                 var restore = new PrefixRestore(state, target, request, work.resolve("plan"));
                 showPlan(restore);

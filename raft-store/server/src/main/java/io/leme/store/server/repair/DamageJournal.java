@@ -107,9 +107,7 @@ public final class DamageJournal {
     }
 
     private static void write(Path file, List<String> lines) throws IOException {
-        Path draft = Files.write(file.resolveSibling(file.getFileName() + ".new"), lines);
-        DurableFiles.sync(draft);
-        DurableFiles.move(draft, file);
+        DurableFiles.write(file, (String.join("\n", lines) + "\n").getBytes(UTF_8));
     }
 
     private Path findingFile(Part part) {

@@ -44,6 +44,13 @@ public final class DurableFiles {
         syncParents(from, to);
     }
 
+    /// Replaces or creates a file atomically.
+    public static void write(Path file, byte[] content) throws IOException {
+        Path draft = Files.write(file.resolveSibling(file.getFileName() + ".new"), content);
+        sync(draft);
+        move(draft, file);
+    }
+
     /// Synchronises `root` and everything below it to disk.
     public static void syncTree(Path root) {
         for (Path path : tree(root)) {
