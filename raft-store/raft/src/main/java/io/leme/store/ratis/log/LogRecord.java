@@ -33,7 +33,7 @@ record LogRecord(long term, long index, int end, ByteBuffer entry) {
             return Optional.empty();
         }
         CRC32C crc = new CRC32C();
-        crc.update(bytes.slice(at, checksumAt - at));
+        crc.update(in.limit(checksumAt).position(at));
         if ((int) crc.getValue() != bytes.getInt(checksumAt)) {
             return Optional.empty();
         }

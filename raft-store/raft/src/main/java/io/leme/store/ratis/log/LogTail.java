@@ -39,6 +39,10 @@ public final class LogTail {
     /// Entry `index` is at `offset` of the segment that begins with `segmentFirst`.
     private record Place(long segmentFirst, long index, long offset) {}
 
+    private interface RecordVisitor {
+        void visit(Segment segment, LogRecord record) throws UnusableLogException;
+    }
+
     /// @param directory that of the segments
     public LogTail(Path directory) {
         this.directory = directory;
@@ -46,30 +50,43 @@ public final class LogTail {
 
     /// As [io.leme.store.consensus.CommittedLog#read]. A damaged entry counts as absent.
     public List<CommittedEntry> read(long first, long last, int maxBytes) throws IOException {
-        buffer =
-                buffer.capacity() < maxBytes ? ByteBuffer.allocateDirect(maxBytes) : buffer.clear();
         List<CommittedEntry> entries = new ArrayList<>();
-        long room = maxBytes;
-        for (int misses = 0; misses < ATTEMPTS && room > 0 && first + entries.size() <= last; ) {
-            int before = entries.size();
-            Optional<Segment> segment = segmentOf(first + before);
-            if (segment.isPresent()) {
-                room = read(segment.get(), first + before, last, room, entries);
-            }
-            misses = entries.size() == before ? misses + 1 : 0;
-        }
+        var _ =
+                visit(
+                        first,
+                        last,
+                        maxBytes,
+                        (segment, record) -> entries.add(parse(segment, record)));
         return entries;
     }
 
-    private Optional<Segment> segmentOf(long index) throws IOException {
-        return Segment.in(directory).reversed().stream()
-                .filter(segment -> segment.first() <= index)
-                .findFirst()
-                .filter(segment -> segment.last().orElse(index) >= index);
+    /// The number of entries from `first` on that pass their checksums, within the limits of
+    /// [#read].
+    int countIntact(long first, long last, int maxBytes) throws IOException {
+        return visit(first, last, maxBytes, (_, _) -> {});
+    }
+
+    /// Returns the number of visited records.
+    private int visit(long first, long last, int maxBytes, RecordVisitor visitor)
+            throws IOException {
+        buffer =
+                buffer.capacity() < maxBytes ? ByteBuffer.allocateDirect(maxBytes) : buffer.clear();
+        long index = first;
+        long room = maxBytes;
+        for (int misses = 0; misses < ATTEMPTS && room > 0 && index <= last; ) {
+            long before = index;
+            Optional<Segment> segment = segmentOf(index);
+            if (segment.isPresent()) {
+                room = visit(segment.get(), index, last, room, visitor);
+                index = Math.max(index, next.index);
+            }
+            misses = index == before ? misses + 1 : 0;
+        }
+        return (int) (index - first);
     }
 
     /// Returns the room that is left.
-    private long read(Segment segment, long first, long last, long room, List<CommittedEntry> into)
+    private long visit(Segment segment, long first, long last, long room, RecordVisitor visitor)
             throws IOException {
         if (next.segmentFirst != segment.first() || next.index > first) {
             next = new Place(segment.first(), segment.first(), HEADER_BYTES);
@@ -79,11 +96,15 @@ public final class LogTail {
         try (FileChannel file = FileChannel.open(segment.file())) {
             var records = new RecordReader(file, next.offset, buffer);
             while (next.index <= end && left > 0) {
-                CommittedEntry entry = nextEntry(segment, records);
-                if (entry.position().index() >= first) {
-                    into.add(entry);
-                    left -= entry.envelopes().remaining() + ENTRY_OVERHEAD_BYTES;
+                LogRecord record = records.next();
+                if (record.index() != next.index) {
+                    throw new UnusableLogException("found entry " + record.index());
                 }
+                if (record.index() >= first) {
+                    left -= record.entry().remaining() + ENTRY_OVERHEAD_BYTES;
+                    visitor.visit(segment, record);
+                }
+                next = new Place(next.segmentFirst, next.index + 1, records.offset());
             }
         } catch (NoSuchFileException | EOFException | UnusableLogException ended) {
             LOG.debug("{} has no entry {}: {}", segment.file(), next.index, ended.toString());
@@ -91,12 +112,16 @@ public final class LogTail {
         return left;
     }
 
-    private CommittedEntry nextEntry(Segment segment, RecordReader records) throws IOException {
-        StoredEntry entry = LogReader.parse(segment, next.index, records.next().entry());
-        if (entry.position().index() != next.index) {
-            throw new UnusableLogException("found " + entry.position());
-        }
-        next = new Place(next.segmentFirst, next.index + 1, records.offset());
+    private Optional<Segment> segmentOf(long index) throws IOException {
+        return Segment.in(directory).reversed().stream()
+                .filter(segment -> segment.first() <= index)
+                .findFirst()
+                .filter(segment -> segment.last().orElse(index) >= index);
+    }
+
+    private static CommittedEntry parse(Segment segment, LogRecord record)
+            throws UnusableLogException {
+        StoredEntry entry = LogReader.parse(segment, record.index(), record.entry());
         return new CommittedEntry(
                 entry.position(),
                 switch (entry) {

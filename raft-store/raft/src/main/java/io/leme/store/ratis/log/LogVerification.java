@@ -39,7 +39,7 @@ public final class LogVerification {
         Duration pause = Duration.ofSeconds(STEP_BYTES).dividedBy(bytesPerSecond);
         long last = applied.getAsLong();
         for (long next = first.getAsLong(); next <= last; ) {
-            int entries = tail.read(next, last, STEP_BYTES).size();
+            int entries = tail.countIntact(next, last, STEP_BYTES);
             long kept = first.getAsLong();
             if (entries == 0 && next >= kept) {
                 throw new UnusableLogException(

@@ -46,12 +46,14 @@ final class RecordReader {
     /// @throws UnusableLogException when no intact record follows
     LogRecord next() throws IOException {
         require(LENGTH_BYTES);
-        ByteBuffer header = buffer.slice();
-        long length = LogRecord.varint(header);
+        int start = buffer.position();
+        long length = LogRecord.varint(buffer);
+        int headerBytes = buffer.position() - start;
+        buffer.position(start);
         if (length < 1 || length > RatisSettings.MAX_ENTRY_BYTES) {
             throw damaged();
         }
-        int bytes = header.position() + (int) length + LogRecord.CHECKSUM_BYTES;
+        int bytes = headerBytes + (int) length + LogRecord.CHECKSUM_BYTES;
         require(bytes);
         LogRecord record = LogRecord.at(buffer, buffer.position()).orElseThrow(this::damaged);
         buffer.position(record.end());
