@@ -91,6 +91,8 @@ public final class StoreCommands {
             --election-timeout MS = 1000  Milliseconds until an election starts.
             --strict-reconfig-check = true  Refuse member changes that would endanger the quorum.
             --max-learners N = 1  Maximum number of learners.
+            --odd-voters
+                Give new members a vote when they have caught up, and keep the number of voters odd.
             # Discovery
             --discovery-srv DOMAIN  Domain whose SRV records list the initial members.
             --discovery-srv-name SUFFIX  Suffix of the service name in the SRV records.
@@ -137,6 +139,8 @@ public final class StoreCommands {
             --auth-token-ttl SECONDS = 300  Time until an unused token expires.
             --bcrypt-cost N = 10  Cost of password hashes, 4 to 31.
             --writer-identity NAME  Common name of the only client certificate that may write.
+            --operator-identity NAME
+                Common name that may save snapshots, defragment and change members, but not write.
             # Storage
             --snapshot-count N = 10000  Log entries between flushes of the state.
             --snapshot-catchup-entries N = 5000  Log entries kept for members that fall behind.

@@ -71,8 +71,9 @@ public record MemberSettings(
     }
 
     /// Limits for changes of members: whether to refuse changes that would endanger the quorum, and
-    /// the maximum number of learners.
-    public record Reconfiguration(boolean strict, int maxLearners) {}
+    /// the maximum number of learners. With `oddVoters`, learners get a vote when they have caught
+    /// up, as far as the number of voters stays odd.
+    public record Reconfiguration(boolean strict, int maxLearners, boolean oddVoters) {}
 
     /// The addresses on which this member listens, and those that others use. [SocketUrl] tells the
     /// socket of each, and whether it has TLS. No list has a URL twice.
@@ -109,10 +110,13 @@ public record MemberSettings(
 
     /// Authentication of connections. With `certificatesNameUsers`, the common name of a client's
     /// certificate is its user, unless the request has a token.
+    ///
+    /// @param operatorIdentity the common name that may maintain a store that has a sole writer
     public record Security(
             Optional<PortTlsSettings> client,
             Optional<PortTlsSettings> peer,
             Optional<String> writerIdentity,
+            Optional<String> operatorIdentity,
             boolean certificatesNameUsers) {}
 
     /// How much of the log is kept: the number of entries between two flushes of the state, and the

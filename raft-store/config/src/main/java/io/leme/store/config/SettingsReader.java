@@ -93,7 +93,8 @@ final class SettingsReader {
                 FollowSettings.of(values, urls, security),
                 new Reconfiguration(
                         values.isOn("--strict-reconfig-check"),
-                        Math.clamp(values.number("--max-learners"), 0, Integer.MAX_VALUE)));
+                        Math.clamp(values.number("--max-learners"), 0, Integer.MAX_VALUE),
+                        values.isOn("--odd-voters")));
     }
 
     private LogRetention retention() {
@@ -146,6 +147,7 @@ final class SettingsReader {
                 client,
                 peer,
                 writer,
+                values.given("--operator-identity"),
                 values.isOn("--client-cert-auth")
                         && client.filter(PortTlsSettings::requiresClientCertificates).isPresent());
     }

@@ -71,7 +71,7 @@ class ConfigFileTest {
         assertThat(member.watchProgressInterval()).isEqualTo(Duration.ofSeconds(5));
         assertThat(member.connections().shortestPing()).isEqualTo(Duration.ofSeconds(7));
         assertThat(member.reconfiguration())
-                .isEqualTo(new MemberSettings.Reconfiguration(false, 2));
+                .isEqualTo(new MemberSettings.Reconfiguration(false, 2, false));
         assertThat(settings.cluster().heartbeatInterval()).isEqualTo(Duration.ofMillis(200));
         Parameters parameters =
                 new Parameters(

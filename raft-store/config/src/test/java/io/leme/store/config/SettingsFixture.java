@@ -12,7 +12,8 @@ import java.util.Optional;
 /// Parses flags for tests.
 public final class SettingsFixture {
     static final Security NO_SECURITY =
-            new Security(Optional.empty(), Optional.empty(), Optional.empty(), false);
+            new Security(
+                    Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
     static final Parameters USUAL_TLS = new Parameters(List.of("TLSv1.3", "TLSv1.2"), List.of());
 
     private SettingsFixture() {}
