@@ -1,26 +1,36 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.x509.ParsedCertificate;
+import io.leme.gateway.config.SniCertificate;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.kind.network.ServiceNetwork;
+import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
-import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The keys and certificates of `leme gateway`: those that were configured, and generated ones for
 /// the rest. If nothing is missing, the data directory is not used.
 final class GatewayCredentials {
+    private static final Logger LOG = LoggerFactory.getLogger(GatewayCredentials.class);
     private static final String MASTERS = "system:masters";
 
     private final GatewaySettings settings;
@@ -65,6 +75,7 @@ final class GatewayCredentials {
 
     /// Certificate and key of the server.
     IdentityFiles identity() {
+        settings.identity().ifPresent(this::warnOfMissingNames);
         return settings.identity().orElseGet(this::generateIdentity);
     }
 
@@ -83,12 +94,58 @@ final class GatewayCredentials {
                 new ArrayList<>(
                         UpCertificates.withServiceNames(
                                 UpCertificates.hosts(settings.host()), services));
-        // In the JDK's form, in which existing certificates are compared.
-        settings.api()
-                .advertisedAddress()
-                .map(address -> InetAddress.ofLiteral(address).getHostAddress())
-                .ifPresent(names::add);
+        settings.api().services().networks().forEach(each -> names.add(serviceAddress(each)));
+        settings.api().advertisedAddress().ifPresent(names::add);
+        names.addAll(advertised().names());
+        names.addAll(settings.alternativeNames());
         return names.stream().distinct().toList();
+    }
+
+    private static String serviceAddress(IpNetwork network) {
+        return new ServiceNetwork(network).first().address().getHostAddress();
+    }
+
+    private AdvertisedAddress advertised() {
+        return new AdvertisedAddress(
+                new InetSocketAddress(settings.host(), settings.port()),
+                settings.api().advertisedAddress(),
+                settings.serving().externalHost());
+    }
+
+    private void warnOfMissingNames(IdentityFiles configured) {
+        List<String> missing = missingNames(configured);
+        if (!missing.isEmpty()) {
+            LOG.warn(
+                    "{} is not valid for {}, so clients can't verify the gateway there",
+                    configured.certificate(),
+                    String.join(", ", missing));
+        }
+    }
+
+    /// The names that the gateway publishes, and that none of its certificates has. Pods call the
+    /// address of the service `kubernetes` only if the gateway can be its endpoint.
+    List<String> missingNames(IdentityFiles configured) {
+        IpNetwork services = settings.api().services().network();
+        List<String> names = new ArrayList<>(settings.alternativeNames());
+        advertised().externalName().ifPresent(names::add);
+        advertised()
+                .host(services.address().family())
+                .ifPresent(host -> names.addAll(List.of(host, serviceAddress(services))));
+        names.removeIf(validFor(configured));
+        for (SniCertificate each : settings.serving().connections().sniCertificates()) {
+            names.removeIf(validFor(each.files()));
+        }
+        return names.stream().distinct().toList();
+    }
+
+    /// A certificate that Go can't parse is valid for no name.
+    private static Predicate<String> validFor(IdentityFiles files) {
+        try {
+            return ParsedCertificate.of(PemFiles.certificates(files.certificate()).getFirst())
+                    ::isFor;
+        } catch (CertificateException _) {
+            return _ -> false;
+        }
     }
 
     /// The credentials of callers.

@@ -29,6 +29,7 @@ final class GatewayOptions {
                 store,
                 identity,
                 certificates,
+                TlsOptions.alternativeNames(line),
                 clientAuthority,
                 FlagChecks.file(line, "--token-auth-file"),
                 TokenOptions.keys(line),

@@ -24,6 +24,7 @@ import java.util.Set;
 /// @param store endpoints and credentials of the store
 /// @param identity certificate and key of the server; empty to generate them in `dataDirectory`
 /// @param certificateDirectory where a generated certificate is linked; empty for nowhere
+/// @param alternativeNames further names and addresses by which clients reach the gateway
 /// @param clientAuthority CA of the client certificates; empty for the one in `dataDirectory`, or
 ///   for none if `identity` and `tokens` are set
 /// @param tokens file of bearer tokens
@@ -44,6 +45,7 @@ public record GatewaySettings(
         StoreAccess store,
         Optional<IdentityFiles> identity,
         Optional<CertificateDirectory> certificateDirectory,
+        List<String> alternativeNames,
         Optional<Path> clientAuthority,
         Optional<Path> tokens,
         Optional<TokenKeyFiles> tokenKeys,
@@ -58,6 +60,7 @@ public record GatewaySettings(
         boolean debug,
         List<String> notices) {
     public GatewaySettings {
+        alternativeNames = List.copyOf(alternativeNames);
         controllers = Set.copyOf(controllers);
         notices = List.copyOf(notices);
     }

@@ -5,12 +5,15 @@ import io.leme.gateway.config.CipherSuite;
 import io.leme.gateway.config.KeyExchange;
 import io.leme.gateway.config.SniCertificate;
 import io.leme.gateway.config.TlsPolicy;
+import io.leme.machinery.meta.format.IpAddress;
+import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,6 +39,27 @@ final class TlsOptions {
                             .formatted(FOR_HTTP2.getFirst(), FOR_HTTP2.getLast()));
         }
         return new TlsPolicy(tls12 ? suites : List.of(), keyExchanges(line), http2);
+    }
+
+    /// The host names and addresses of `--tls-san`, in lower case.
+    static List<String> alternativeNames(CommandLine line) {
+        List<String> names =
+                line.list("--tls-san").stream()
+                        .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                        .distinct()
+                        .toList();
+        for (String name : names) {
+            if (IpAddress.parse(name).isEmpty() && !isHostName(name)) {
+                line.problem("--tls-san: " + name + " is neither a DNS name nor an IP address");
+            }
+        }
+        return names;
+    }
+
+    /// Digits and dots alone are a mistyped address.
+    private static boolean isHostName(String name) {
+        return NameRules.dnsSubdomain(name.replaceFirst("^\\*\\.", "")).isEmpty()
+                && !name.matches("[0-9.]+");
     }
 
     private static boolean acceptsTls12(CommandLine line) {

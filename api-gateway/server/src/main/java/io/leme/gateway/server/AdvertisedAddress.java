@@ -1,15 +1,13 @@
 package io.leme.gateway.server;
 
-import io.leme.machinery.meta.format.IpAddress;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.stream.Stream;
 
 /// The addresses by which clients reach a server, derived from the address that it listens on.
 ///
@@ -21,8 +19,6 @@ public record AdvertisedAddress(
     private static final Set<String> ALSO_LOCAL =
             Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
 
-    private static final Logger LOG = LoggerFactory.getLogger(AdvertisedAddress.class);
-
     /// The host for clients on this machine: `localhost` if that reaches the server, else the
     /// address it listens on.
     public static String of(String listenHost) {
@@ -30,29 +26,37 @@ public record AdvertisedAddress(
     }
 
     /// The address for clients on other machines; empty if they can't reach the server.
-    Optional<String> host() {
-        return host(4);
+    public Optional<String> host() {
+        return listen.getAddress() instanceof Inet6Address ? host(4).or(() -> host(6)) : host(4);
+    }
+
+    /// The addresses of both families and the external host, as a certificate names them.
+    public List<String> names() {
+        return Stream.of(host(4), host(6), externalName())
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
+    }
+
+    /// The external host without its port and brackets.
+    public Optional<String> externalName() {
+        return externalHost.map(
+                each -> URI.create("https://" + each).getHost().replaceAll("[\\[\\]]|\\.$", ""));
     }
 
     /// @param family 4 or 6: of the address to look for if the server listens on all
-    Optional<String> host(int family) {
+    public Optional<String> host(int family) {
         InetAddress known = configured.map(InetAddress::ofLiteral).orElse(listen.getAddress());
         if (!known.isAnyLocalAddress()) {
             return Optional.of(known)
                     .filter(each -> !each.isLoopbackAddress())
-                    .map(InetAddress::getHostAddress);
+                    .map(AdvertisedAddress::withoutZone);
         }
-        try {
-            return NetworkInterface.networkInterfaces()
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .filter(each -> new IpAddress(each).family() == family)
-                    .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
-                    .map(each -> each.getHostAddress().replaceFirst("%.*", ""))
-                    .findFirst();
-        } catch (SocketException e) {
-            LOG.debug("This machine's addresses can't be read", e);
-            return Optional.empty();
-        }
+        return HostInterfaces.address(family).map(AdvertisedAddress::withoutZone);
+    }
+
+    private static String withoutZone(InetAddress address) {
+        return address.getHostAddress().replaceFirst("%.*", "");
     }
 
     /// Where others reach the server.

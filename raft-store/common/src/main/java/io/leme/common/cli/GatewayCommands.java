@@ -173,6 +173,8 @@ public final class GatewayCommands {
                 TLS 1.2 cipher suites, by Go's names (default: ECDHE with AES-GCM or ChaCha20).
             --tls-curve-preferences IDS  Key exchanges: 4588 (X25519MLKEM768), 29 (X25519), 23
                 (P-256), 24 (P-384), 25 (P-521).
+            --tls-san NAMES  More DNS names or IP addresses for the generated certificate, such as
+                a load balancer's. May be repeated.
             --tls-sni-cert-key CERT,KEY[:NAME,...]
                 Certificate for the given server names, or else for its own. May be repeated.
             # Limits and shutdown
