@@ -7,10 +7,10 @@ import io.leme.machinery.clock.ClusterClock;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
 import io.leme.simulation.backend.ServiceBackends;
+import io.leme.simulation.config.ControlPlaneMachine;
 import io.leme.simulation.config.GatewayFacilities;
 import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.NetworkSettings;
@@ -23,6 +23,7 @@ import io.leme.simulation.controller.daemonset.DaemonSetController;
 import io.leme.simulation.controller.deployment.DeploymentController;
 import io.leme.simulation.controller.device.ResourceClaimControllers;
 import io.leme.simulation.controller.disruption.DisruptionController;
+import io.leme.simulation.controller.election.LeaderElector;
 import io.leme.simulation.controller.election.Standby;
 import io.leme.simulation.controller.endpoint.EndpointControllers;
 import io.leme.simulation.controller.job.CronJobController;
@@ -48,7 +49,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 
 /// The running controller manager, scheduler and, in a simulation, nodes.
 public final class ClusterComponents implements AutoCloseable {
@@ -119,28 +121,50 @@ public final class ClusterComponents implements AutoCloseable {
         return WorkerInstaller.simulatedState(root);
     }
 
-    /// Starts the components for real nodes, and none that simulates.
+    /// Starts the components for real nodes, and none that simulates. They run on one machine of
+    /// the cluster at a time.
     ///
+    /// @return completes when the token exists and, if this machine leads, the other objects for
+    ///   joining and the add-ons
+    public CompletableFuture<?> startForWorkers(
+            WorkerSettings settings,
+            ControlPlaneMachine machine,
+            JoinCredentials join,
+            LongSupplier nanoTime)
+            throws InterruptedException {
+        CompletableFuture<?> token = WorkerInstaller.registerToken(root, machine.id(), join);
+        var installed = new CompletableFuture<Boolean>();
+        var elector =
+                new LeaderElector(
+                        root,
+                        settings.address() + "_" + machine.id(),
+                        nanoTime,
+                        term -> {
+                            addForWorkers(term, settings, machine);
+                            var _ =
+                                    WorkerInstaller.register(
+                                                    term, settings, machine.authorities(), join)
+                                            .thenRun(() -> installed.complete(true));
+                        });
+        root.start();
+        return elector.start() ? CompletableFuture.allOf(token, installed) : token;
+    }
+
     /// Those that a node needs to join never stand by, because kube-controller-manager runs its own
     /// only with flags and keys.
-    ///
-    /// @return opens when the objects for joining and the add-ons exist
-    public CountDownLatch startForWorkers(
-            WorkerSettings settings, IdentityFiles signer, JoinCredentials join)
-            throws InterruptedException {
+    private static void addForWorkers(
+            ControllerContext term, WorkerSettings settings, ControlPlaneMachine machine) {
         Standby.register(
-                root,
+                term,
                 "kube-controller-manager",
                 context -> {
                     addControllers(context, /* simulated= */ false);
                     AttachDetachController.register(context);
                 });
-        Standby.register(root, "kube-scheduler", Scheduler::register);
-        CertificateControllers.registerIssuers(root, Optional.of(signer));
-        PodRanges.register(root, settings.clusterCidr());
-        CountDownLatch installed = WorkerInstaller.register(root, settings, join);
-        root.start();
-        return installed;
+        Standby.register(term, "kube-scheduler", Scheduler::register);
+        CertificateControllers.registerIssuers(
+                term, Optional.of(machine.signer()), Optional.of(machine.tokenKeys()));
+        PodRanges.register(term, settings.clusterCidr());
     }
 
     private void addNetwork(SimulationSettings settings, PodServers servers) {

@@ -26,6 +26,7 @@ import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.simulation.config.ControlPlaneMachine;
 import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.config.WorkerSettings;
@@ -43,6 +44,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
@@ -216,15 +218,23 @@ public final class UpCommand implements CommandRunner.Command {
                         "--workers: the cluster in %s has %s; name a new --data-dir"
                                 .formatted(data.root(), String.join(" and ", simulated)));
             }
-            AtomicFiles.writePublic(data.workersMarker(), "");
         }
+        if (data.workersMarker().toFile().length() == 0) {
+            AtomicFiles.writePublic(data.workersMarker(), UUID.randomUUID().toString());
+        }
+        var machine =
+                new ControlPlaneMachine(
+                        Files.readString(data.workersMarker()),
+                        keys.authority(),
+                        SignerKeys.in(data.keys()).authority(),
+                        keys.serviceAccounts().certificate());
         var join =
                 JoinCredentials.create(
-                        workers.address() + ":" + gateway.address().getPort(),
+                        workers.nodeEndpoint(gateway.address().getPort()),
                         PemFiles.certificates(keys.authority()).getFirst(),
                         Clock.systemUTC().instant().plus(workers.tokenTtl()),
                         new SecureRandom());
-        cluster.start(workers, SignerKeys.in(data.keys()).authority(), join);
+        cluster.start(workers, machine, join);
         cluster.components().awaitIdle(NODES_WAIT);
         return join;
     }

@@ -3,14 +3,15 @@ package io.leme.launcher.cluster;
 import io.leme.gateway.server.ApiExtension;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.machinery.clock.ClusterClock;
-import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.ClusterComponents;
+import io.leme.simulation.config.ControlPlaneMachine;
 import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.WorkerSettings;
 import java.io.IOException;
 import java.time.Clock;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,10 +33,14 @@ public record WorkerCluster(ClusterComponents components) implements ApiExtensio
     }
 
     /// Returns when the token and the add-ons exist, or else after a bounded wait with a warning.
-    public void start(WorkerSettings settings, IdentityFiles signer, JoinCredentials join)
+    /// Does not wait for the add-ons if another machine runs the controllers.
+    public void start(WorkerSettings settings, ControlPlaneMachine machine, JoinCredentials join)
             throws InterruptedException {
-        CountDownLatch installed = components.startForWorkers(settings, signer, join);
-        if (!installed.await(INSTALLATION_WAIT_SECONDS, TimeUnit.SECONDS)) {
+        try {
+            components
+                    .startForWorkers(settings, machine, join, System::nanoTime)
+                    .get(INSTALLATION_WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException _) {
             LOG.warn("The join token or the add-ons are not written yet; the attempts go on");
         }
     }

@@ -44,7 +44,7 @@ public record UpDataDirectory(Path root) {
         return Files.exists(backupMarker()) && Files.exists(store());
     }
 
-    /// Exists if the store has served real nodes.
+    /// Exists if the store has served real nodes, and holds a random id of this machine.
     public Path workersMarker() {
         return root.resolve("workers");
     }

@@ -5,17 +5,23 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ServiceSettings;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.format.IpNetwork;
+import io.leme.machinery.meta.format.NameRules;
 import io.leme.simulation.config.WorkerSettings;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads the flags for real nodes.
 final class WorkerOptions {
     private static final String DEFAULT_CLUSTER_CIDR = "10.244.0.0/16";
+    private static final String ENDPOINT = "--control-plane-endpoint";
+    private static final Pattern HOST_AND_PORT = Pattern.compile("([^:]+)(?::([1-9][0-9]{0,4}))?");
+    private static final int MAX_PORT = 65_535;
     private static final Pattern REPOSITORY =
             Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9.-]*(:[0-9]+)?(/[a-z0-9][a-z0-9._-]*)*");
 
@@ -27,7 +33,7 @@ final class WorkerOptions {
     /// Empty without `--workers`.
     static Optional<WorkerSettings> settings(CommandLine line) {
         if (!line.isOn("--workers")) {
-            line.need("--workers", "--advertise-address", "--image-repository", "--token-ttl");
+            line.need("--workers", ENDPOINT, "--image-repository", "--token-ttl");
             return Optional.empty();
         }
         line.exclude("--workers", "--nodes", "--simulation-api", "--follow", "--from");
@@ -43,7 +49,26 @@ final class WorkerOptions {
         if (ttl.toSeconds() < 1) {
             line.problem("--token-ttl must be at least 1s");
         }
-        return Optional.of(new WorkerSettings(address(line), clusterCidr(line), repository, ttl));
+        return Optional.of(
+                new WorkerSettings(
+                        address(line), endpoint(line), clusterCidr(line), repository, ttl));
+    }
+
+    private static Optional<WorkerSettings.Endpoint> endpoint(CommandLine line) {
+        Matcher parts = HOST_AND_PORT.matcher(line.text(ENDPOINT));
+        if (parts.matches() && NameRules.dnsSubdomain(parts.group(1)).isEmpty()) {
+            OptionalInt port =
+                    parts.group(2) == null
+                            ? OptionalInt.empty()
+                            : OptionalInt.of(Integer.parseInt(parts.group(2)));
+            if (port.orElse(0) <= MAX_PORT) {
+                return Optional.of(new WorkerSettings.Endpoint(parts.group(1), port));
+            }
+        }
+        if (line.optional(ENDPOINT).isPresent()) {
+            line.problem(ENDPOINT, "is not HOST[:PORT], with a lowercase name or an IPv4 address");
+        }
+        return Optional.empty();
     }
 
     private static Optional<IpNetwork> clusterCidr(CommandLine line) {

@@ -8,12 +8,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.codec.syntax.YamlDocument;
+import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.pki.SampleRequest;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -199,6 +205,38 @@ final class UpWorkersTest {
                 assertThat(admin.get(CSRS + "/m"))
                         .contains("SignerValidationFailure")
                         .doesNotContain("\"certificate\""));
+    }
+
+    @Test
+    void aTokenSecretFollowsTheSigningKey(@TempDir Path other) throws Exception {
+        admin.expect(
+                201,
+                "POST",
+                SYSTEM + "secrets",
+                """
+                metadata: {name: token, annotations: {kubernetes.io/service-account.name: coredns}}
+                type: kubernetes.io/service-account-token
+                """);
+        assertEventually(() -> bearer(storedToken()).get("/api"));
+        String old = storedToken();
+        IdentityFiles next =
+                UpCertificates.serviceAccounts(
+                        PkiDirectory.open(other, Clock.systemUTC(), new SecureRandom()));
+
+        for (Path file : List.of(next.key(), next.certificate())) {
+            Files.move(
+                    file,
+                    folder.resolve("pki").resolve(file.getFileName()),
+                    StandardCopyOption.ATOMIC_MOVE);
+        }
+
+        assertEventually(() -> assertThat(storedToken()).isNotEqualTo(old));
+        assertEventually(() -> bearer(storedToken()).get("/api"));
+    }
+
+    private static String storedToken() throws Exception {
+        JsonNode secret = YamlDocument.strict(admin.get(SYSTEM + "secrets/token"));
+        return new String(secret.requiredAt("/data/token").binaryValue(), StandardCharsets.UTF_8);
     }
 
     @Test

@@ -32,8 +32,22 @@ class WorkerOptionsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"'', 192.0.2.1:7", "api.test, api.test:7", "192.0.2.9:443, 192.0.2.9:443"})
+    void nodesConnectToTheLoadBalancerIfThereIsOne(String flag, String endpoint) {
+        UpSettings up =
+                settings("--workers --bind-address=192.0.2.1 --control-plane-endpoint=" + flag);
+
+        assertThat(up.workers().orElseThrow().nodeEndpoint(7)).isEqualTo(endpoint);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "--token-ttl=1h, --token-ttl needs --workers",
+        "--control-plane-endpoint=a, --control-plane-endpoint needs --workers",
+        "--workers --control-plane-endpoint=https://a, is not HOST[:PORT]",
+        "--workers --control-plane-endpoint=a/b, is not HOST[:PORT]",
+        "--workers --control-plane-endpoint=a:0, is not HOST[:PORT]",
+        "--workers --control-plane-endpoint=a:65536, is not HOST[:PORT]",
         "--workers --nodes=0, --workers and --nodes exclude",
         "--workers --simulation-api, --workers and --simulation-api exclude",
         "--workers --follow=a:1, --workers and --follow exclude",

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /// What a node needs to find the gateway, to trust it, and to be let in.
 ///
-/// @param endpoint `ADDRESS:PORT`
+/// @param endpoint `HOST:PORT`
 /// @param authority the CA of the gateway's certificate
 /// @param expiry of the bootstrap token
 public record JoinCredentials(

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public final class ControllerContext implements AutoCloseable {
     private final Shared shared;
     private final String component;
+    private final BooleanSupplier expired;
     private final EventSink events;
     private final List<Controller> controllers = new CopyOnWriteArrayList<>();
     private final List<Runnable> subscriptions = new ArrayList<>();
@@ -46,6 +47,11 @@ public final class ControllerContext implements AutoCloseable {
 
     /// @param component such as `kube-scheduler`; the field manager of its writes
     public ControllerContext(Shared shared, String component) {
+        this(shared, component, () -> false);
+    }
+
+    private ControllerContext(Shared shared, String component, BooleanSupplier expired) {
+        this.expired = expired;
         this.shared = shared;
         this.component = component;
         this.events = new EventSink(shared.clock(), shared.random(), shared.informers().pause());
@@ -53,7 +59,12 @@ public final class ControllerContext implements AutoCloseable {
 
     /// The context of another component with the same dependencies. The caller closes it.
     public ControllerContext newComponent(String name) {
-        return new ControllerContext(shared, name);
+        return newComponent(name, expired);
+    }
+
+    /// @param isOver once it is true, the component and those made from it count as stopped
+    public ControllerContext newComponent(String name, BooleanSupplier isOver) {
+        return new ControllerContext(shared, name, isOver);
     }
 
     /// A client under a service account of `kube-system`, such as `job-controller`. Kubernetes has
@@ -162,6 +173,11 @@ public final class ControllerContext implements AutoCloseable {
         shared.informers().awaitWrites();
     }
 
+    /// Makes [#awaitWrites] also wait for what other processes have written until now.
+    public void listAgain() {
+        shared.informers().listAgain();
+    }
+
     /// Like [#awaitWrites], but returns false if the thread is interrupted, and leaves it so.
     public boolean tryAwaitWrites() {
         try {
@@ -202,7 +218,7 @@ public final class ControllerContext implements AutoCloseable {
     }
 
     public boolean isStopped() {
-        return closer.isClosed();
+        return closer.isClosed() || expired.getAsBoolean();
     }
 
     /// Waits until the informers are filled, then calls the listeners and starts the controllers.
@@ -212,6 +228,23 @@ public final class ControllerContext implements AutoCloseable {
         onReset(() -> controllers.forEach(Controller::forgetFailures));
         subscriptions.forEach(Runnable::run);
         controllers.forEach(Controller::start);
+    }
+
+    /// Builds and starts the component, or closes it if that fails. Another thread may close it
+    /// meanwhile.
+    public void run(Consumer<ControllerContext> builder) {
+        boolean started = false;
+        try {
+            builder.accept(this);
+            start();
+            started = true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            if (!started || isStopped()) {
+                close();
+            }
+        }
     }
 
     /// From now on all requests of the component fail.

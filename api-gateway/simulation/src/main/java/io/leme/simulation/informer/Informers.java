@@ -47,6 +47,10 @@ public final class Informers implements AutoCloseable {
         }
     }
 
+    void listAgain() {
+        started.values().forEach(ListWatch::listAgain);
+    }
+
     /// Sends a request, and notes what it writes for [#awaitWrites].
     ObjectNode send(ApiTransport sender, ApiRequest request) {
         if (request instanceof ApiRequest.Get) {

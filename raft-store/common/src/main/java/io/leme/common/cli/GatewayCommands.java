@@ -93,6 +93,8 @@ public final class GatewayCommands {
                 unless --bind-address is given, and --enable-aggregator-routing is on.
             --advertise-address IP  Address at which nodes and pods reach the Kubernetes API
                 (default: --bind-address, or that of the default route).
+            --control-plane-endpoint HOST[:PORT]  Load balancer through which nodes reach the
+                machines of the control plane (default port: --secure-port).
             --cluster-cidr CIDR = 240.0.0.0/11  Pod network, of which each real or simulated node
                 gets a /24. If empty, nodes get no range. With --workers, 10.244.0.0/16.
             --image-repository REPOSITORY  Source of the add-ons' images (default: kubeadm's).

@@ -3,6 +3,7 @@ package io.leme.simulation.controller.certificate;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.informer.ControllerContext;
+import java.nio.file.Path;
 import java.util.Optional;
 
 /// Registers the controllers of this package.
@@ -15,18 +16,21 @@ public final class CertificateControllers {
             ControllerContext context,
             Optional<IdentityFiles> signer,
             Optional<IpNetwork> podSubnet) {
-        registerIssuers(context, signer);
+        registerIssuers(context, signer, Optional.empty());
         ClusterInfoPublisher.register(context);
         KubeadmObjects.register(context, podSubnet);
     }
 
     /// Only those that hand out and remove credentials.
-    public static void registerIssuers(ControllerContext context, Optional<IdentityFiles> signer) {
+    ///
+    /// @param tokenKeys the file whose first certificate has the key of new service account tokens
+    public static void registerIssuers(
+            ControllerContext context, Optional<IdentityFiles> signer, Optional<Path> tokenKeys) {
         CsrApprover.register(context);
         signer.ifPresent(authority -> CsrSigner.register(context, authority));
         CsrCleaner.register(context);
         BootstrapSigner.register(context);
         BootstrapTokenCleaner.register(context);
-        AccountTokenSecrets.register(context);
+        AccountTokenSecrets.register(context, tokenKeys);
     }
 }

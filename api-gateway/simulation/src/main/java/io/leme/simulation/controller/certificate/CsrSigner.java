@@ -12,6 +12,7 @@ import io.leme.machinery.pki.PkiException;
 import io.leme.machinery.pki.RequestSigner;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -62,17 +63,23 @@ record CsrSigner(
         return csr.statusWith(Csr.FAILED, "SignerValidationFailure", problem);
     }
 
-    /// Reads the authority each time, because most clusters never sign anything.
+    /// Reads the authority each time, because it may be replaced. Its file then has two
+    /// certificates, and the key belongs to either.
+    private Identity issuer() {
+        PrivateKey key = PemFiles.privateKey(authority.key());
+        return PemFiles.certificates(authority.certificate()).stream()
+                .map(certificate -> new Identity(certificate, key))
+                .filter(Identity::isPair)
+                .findFirst()
+                .orElseGet(authority::readPair);
+    }
+
     private X509Certificate sign(Csr csr, CertificateRequest request) {
-        var identity =
-                new Identity(
-                        PemFiles.certificates(authority.certificate()).getFirst(),
-                        PemFiles.privateKey(authority.key()));
         long asked = csr.object().spec().path("expirationSeconds").asLong(Long.MAX_VALUE);
         Duration lifetime =
                 Duration.ofSeconds(
                         Math.clamp(asked, MIN_LIFETIME.toSeconds(), MAX_LIFETIME.toSeconds()));
-        return new RequestSigner(identity, new SecureRandom())
+        return new RequestSigner(issuer(), new SecureRandom())
                 .sign(request, csr.usages(), wallClock.instant(), lifetime);
     }
 }

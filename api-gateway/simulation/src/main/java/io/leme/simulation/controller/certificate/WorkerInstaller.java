@@ -24,19 +24,22 @@ import io.leme.simulation.informer.ControllerContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Does at each start what `kubeadm init` does for real nodes: it publishes the gateway's address,
-/// creates a bootstrap token, and installs kube-proxy and CoreDNS.
+/// Does what `kubeadm init` does for real nodes. Each machine creates a bootstrap token at its
+/// start. The one that takes over the controllers publishes its endpoint and the CAs, and installs
+/// kube-proxy and CoreDNS.
 ///
 /// The add-ons are created only while the ConfigMap [#MARKER] is absent, which is written last. So
 /// an interrupted installation is finished, and what an administrator has deleted stays away.
@@ -47,10 +50,14 @@ public final class WorkerInstaller {
     private static final String SYSTEM = "kube-system";
     private static final NamespacedName MARKER = system("leme-add-ons");
     private static final String TOKEN_LABEL = "leme.io/printed-token";
+    private static final String PRINTED_BY = "leme.io/printed-by";
 
     /// The annotation with the address, image or version that a start has written into an object.
     /// Later starts replace only that value, so that an administrator's own stays.
     private static final String INSTALLED = "leme.io/installed-value";
+
+    /// Like [#INSTALLED], for `controlPlaneEndpoint` in kubeadm's configuration.
+    private static final String INSTALLED_ENDPOINT = "leme.io/installed-endpoint";
 
     private static final JsonPointer IMAGE =
             JsonPointer.compile("/spec/template/spec/containers/0/image");
@@ -72,28 +79,46 @@ public final class WorkerInstaller {
         this.join = join;
     }
 
-    /// @return opens when all objects are written
-    public static CountDownLatch register(
-            ControllerContext context, WorkerSettings settings, JoinCredentials join) {
+    /// @param authorities the file of the CAs, which `cluster-info` follows
+    /// @return completes when all objects are written
+    public static CompletableFuture<?> register(
+            ControllerContext context,
+            WorkerSettings settings,
+            Path authorities,
+            JoinCredentials join) {
         var self = new WorkerInstaller(context, settings, join);
-        Map<String, Runnable> steps =
-                Map.of(
-                        "cluster-info",
-                        self::publishClusterInfo,
-                        "join-token",
-                        self::replaceToken,
-                        "add-ons",
-                        self::syncAddOns);
-        var done = new CountDownLatch(steps.size());
-        steps.forEach((name, step) ->
-                context.controller(
-                                name,
-                                1,
-                                _ -> {
-                                    step.run();
-                                    done.countDown();
-                                })
-                        .enqueue(system(name)));
+        var published = new CompletableFuture<Boolean>();
+        CertificateFileWatch.register(
+                context,
+                "cluster-info",
+                authorities,
+                current -> {
+                    self.publishClusterInfo(current);
+                    published.complete(true);
+                });
+        return CompletableFuture.allOf(published, once(context, "add-ons", self::syncAddOns));
+    }
+
+    /// Replaces the token that this machine has printed before.
+    ///
+    /// @return completes when the token is written
+    public static CompletableFuture<?> registerToken(
+            ControllerContext context, String machineId, JoinCredentials join) {
+        ApiClient client = context.administrator(KubeadmObjects.INSTALLER);
+        return once(context, "join-token", () -> replaceToken(client, machineId, join));
+    }
+
+    private static CompletableFuture<?> once(
+            ControllerContext context, String name, Runnable step) {
+        var done = new CompletableFuture<Boolean>();
+        context.controller(
+                        name,
+                        1,
+                        _ -> {
+                            step.run();
+                            done.complete(true);
+                        })
+                .enqueue(system(name));
         return done;
     }
 
@@ -125,18 +150,23 @@ public final class WorkerInstaller {
         return object.tree().at(driverField).asText().equals(SimulationKeys.VOLUME_DRIVER);
     }
 
-    private void replaceToken() {
+    /// A token that names no machine is from a release whose clusters had only one.
+    private static void replaceToken(ApiClient client, String machineId, JoinCredentials join) {
         ObjectNode secret = BootstrapToken.newSecret(join);
         ObjectNode labels = secret.withObject("/metadata/labels").put(TOKEN_LABEL, "true");
-        client.list(ApiKind.SECRET, SYSTEM, LabelSelector.ofLabels(labels)).forEach(client::delete);
+        annotations(secret).put(PRINTED_BY, machineId);
+        client.list(ApiKind.SECRET, SYSTEM, LabelSelector.ofLabels(labels)).stream()
+                .filter(old -> old.annotation(PRINTED_BY).orElse(machineId).equals(machineId))
+                .forEach(client::delete);
         client.create(ApiKind.SECRET, secret);
     }
 
-    /// Writes the whole kubeconfig, because the CA may be a new one too.
-    private void publishClusterInfo() {
+    private void publishClusterInfo(List<X509Certificate> authorities) {
         NamespacedName key = ClusterInfoPublisher.KEY;
         String kubeconfig =
-                ClusterInfoPublisher.kubeconfig(join.server(), PemFiles.text(join.authority()));
+                ClusterInfoPublisher.kubeconfig(
+                        join.server(),
+                        authorities.stream().map(PemFiles::text).collect(Collectors.joining()));
         Consumer<ObjectNode> fill =
                 info -> {
                     annotations(info)
@@ -164,6 +194,29 @@ public final class WorkerInstaller {
         follow(ApiKind.CONFIG_MAP, "kubeadm-config", data(KubeadmObjects.CONFIG_KEY), version());
         follow(ApiKind.DAEMON_SET, "kube-proxy", IMAGE, settings.proxyImage(release));
         follow(ApiKind.DEPLOYMENT, "coredns", IMAGE, settings.dnsImage(release));
+        followEndpoint();
+    }
+
+    /// As with kubeadm, a cluster without a load balancer has no `controlPlaneEndpoint`.
+    private void followEndpoint() {
+        String field = "controlPlaneEndpoint";
+        String wanted = settings.endpoint().isPresent() ? join.endpoint() : "";
+        String installed =
+                client.find(ApiKind.CONFIG_MAP, system("kubeadm-config"))
+                        .flatMap(map -> map.annotation(INSTALLED_ENDPOINT))
+                        .orElse("");
+        if (wanted.equals(installed)) {
+            return;
+        }
+        editYaml(
+                "kubeadm-config",
+                KubeadmObjects.CONFIG_KEY,
+                (map, config) -> {
+                    annotations(map).put(INSTALLED_ENDPOINT, wanted);
+                    if (config.path(field).asText("").equals(installed)) {
+                        config.put(field, wanted);
+                    }
+                });
     }
 
     private void install() {

@@ -90,7 +90,7 @@ public final class Standby {
                 : Duration.between(now, renewed.plusSeconds(seconds));
     }
 
-    private static String holder(KubeObject lease) {
+    static String holder(KubeObject lease) {
         return lease.spec().path("holderIdentity").asText("");
     }
 
@@ -98,16 +98,12 @@ public final class Standby {
         ControllerContext started = context.newComponent(leaseName.name());
         running.set(started);
         try {
-            component.accept(started);
-            started.start();
-        } catch (InterruptedException e) {
-            stop();
-            Thread.currentThread().interrupt();
+            started.run(component);
         } catch (RuntimeException failure) {
             stop();
             throw failure;
         }
-        if (context.isStopped()) {
+        if (context.isStopped() || started.isStopped()) {
             stop();
         }
     }

@@ -1,4 +1,5 @@
-/// Decides whether a built-in component works, or leaves the work to the one of Kubernetes.
+/// Decides whether a built-in component works, or leaves the work to another machine or to the
+/// component of Kubernetes.
 @NullMarked
 package io.leme.simulation.controller.election;
 

@@ -6,6 +6,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.simulation.ClusterFixture;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ class AccountTokenSecretsTest extends ClusterFixture {
 
     @Test
     void aSecretIsFilledAndEndsWithItsAccount() {
-        run(AccountTokenSecrets::register);
+        run(context -> AccountTokenSecrets.register(context, Optional.empty()));
         KubeObject account = create(ApiKind.SERVICE_ACCOUNT, "metadata: {name: robot}");
         create(ApiKind.SECRET, SECRET.formatted("token: kept"));
         create(ApiKind.CONFIG_MAP, "{metadata: {name: kube-root-ca.crt}, data: {ca.crt: ca}}");
@@ -41,7 +42,7 @@ class AccountTokenSecretsTest extends ClusterFixture {
                 bound.set(post.body().at("/spec/boundObjectRef/uid").asText());
             }
         });
-        run(AccountTokenSecrets::register);
+        run(context -> AccountTokenSecrets.register(context, Optional.empty()));
         create(ApiKind.SERVICE_ACCOUNT, "metadata: {name: robot}");
 
         KubeObject secret = create(ApiKind.SECRET, SECRET.formatted(""));

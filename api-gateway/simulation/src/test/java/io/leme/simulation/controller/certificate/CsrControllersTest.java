@@ -22,6 +22,7 @@ import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.pki.SampleRequest;
 import io.leme.machinery.view.Condition;
 import io.leme.simulation.ClusterFixture;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -29,6 +30,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +58,7 @@ class CsrControllersTest extends ClusterFixture {
     private static final String KUBELET =
             "signerName: kubernetes.io/kube-apiserver-client-kubelet, " + CLIENT_USAGES;
 
-    @TempDir private static Path folder;
+    @TempDir private Path folder;
 
     /// The subresources that each user may create.
     private final Map<String, String> rights = new ConcurrentHashMap<>();
@@ -97,6 +99,25 @@ class CsrControllersTest extends ClusterFixture {
         assertThat(issued.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.2");
         assertThat(issued.getNotBefore()).isEqualTo(START.minusSeconds(300));
         assertThat(issued.getNotAfter()).isEqualTo(START.plusSeconds(3600));
+    }
+
+    @Test
+    void aNewKeySignsBeforeItsCertificateComesFirst(@TempDir Path other) throws Exception {
+        IdentityFiles next =
+                PkiDirectory.open(other, () -> START, new SecureRandom()).authorityFiles();
+        Files.writeString(
+                authority.certificate(),
+                Files.readString(authority.certificate()) + Files.readString(next.certificate()));
+        Files.writeString(authority.key(), Files.readString(next.key()));
+
+        request("CN=jane", "", CLIENT);
+        answer("Approved");
+
+        X509Certificate issuer = next.read().certificate();
+        certificate().verify(issuer.getPublicKey());
+        byte[] keyId = issuer.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        assertThat(certificate().getExtensionValue(Extension.authorityKeyIdentifier.getId()))
+                .endsWith(Arrays.copyOfRange(keyId, 4, keyId.length));
     }
 
     @Test

@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.simulation.ClusterFixture;
 import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.WorkerSettings;
 import io.leme.simulation.informer.ControllerContext;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +28,8 @@ class JoinObjectsTest extends ClusterFixture {
     private static final String INFO = "kube-public/cluster-info";
     private static final ApiKind BINDING =
             ApiKind.v1("rbac.authorization.k8s.io", "ClusterRoleBinding", "clusterrolebindings");
+
+    @TempDir private Path folder;
 
     @Test
     void clusterInfoIsSignedByEachSigningTokenUntilItExpires() {
@@ -115,30 +122,17 @@ class JoinObjectsTest extends ClusterFixture {
     }
 
     @Test
-    void anInterruptedInstallationOfAddOnsIsCompletedAndTheTokenExpires(@TempDir Path folder) {
-        var random = new SecureRandom();
-        var settings =
-                new WorkerSettings(
-                        "192.0.2.1", Optional.empty(), "images.test", Duration.ofHours(1));
-        var join =
-                JoinCredentials.create(
-                        "192.0.2.1:1",
-                        PkiDirectory.open(folder, clock, random)
-                                .authorityFiles()
-                                .read()
-                                .certificate(),
-                        START.plus(settings.tokenTtl()),
-                        random);
+    void anInterruptedInstallationOfAddOnsIsCompletedAndTheTokenExpires() {
         intercept(request -> {
             if (request.kind().equals(ApiKind.DEPLOYMENT)) {
                 throw ApiErrors.serviceUnavailable("killed");
             }
         });
-        run(context -> WorkerInstaller.register(context, settings, join)).close();
+        lead("192.0.2.1", Optional.empty()).close();
         assertThat(names(ApiKind.SERVICE)).contains("kube-dns");
         intercept(_ -> {});
 
-        run(context -> WorkerInstaller.register(context, settings, join));
+        lead("192.0.2.1", Optional.empty()).close();
         run(BootstrapTokenCleaner::register);
 
         assertThat(get(ApiKind.DEPLOYMENT, "kube-system/coredns").spec().findValuesAsText("image"))
@@ -147,6 +141,72 @@ class JoinObjectsTest extends ClusterFixture {
         assertThat(names(ApiKind.SECRET)).hasSize(1);
         advanceSeconds(1);
         assertThat(names(ApiKind.SECRET)).isEmpty();
+    }
+
+    @Test
+    void theObjectsNameTheLoadBalancerOrElseTheMachineThatLeads() {
+        var balancer = new WorkerSettings.Endpoint("api.test", OptionalInt.empty());
+        lead("192.0.2.1", Optional.empty()).close();
+
+        lead("192.0.2.2", Optional.of(balancer)).close();
+        assertThat(mapsWith("api.test:6443"))
+                .containsExactly("cluster-info", "kube-proxy", "kubeadm-config");
+        assertThat(mapsWith("192.0.2.")).isEmpty();
+
+        lead("192.0.2.3", Optional.empty());
+        assertThat(mapsWith("192.0.2.3:6443")).containsExactly("cluster-info", "kube-proxy");
+        assertThat(mapsWith("api.test")).isEmpty();
+    }
+
+    @Test
+    void aStartReplacesOnlyTheTokenOfItsOwnMachine() {
+        lead("192.0.2.1", Optional.empty()).close();
+        List<String> ofFirst = names(ApiKind.SECRET);
+
+        lead("192.0.2.2", Optional.empty()).close();
+        lead("192.0.2.2", Optional.empty());
+
+        assertThat(names(ApiKind.SECRET)).hasSize(2).containsAll(ofFirst);
+    }
+
+    @Test
+    void clusterInfoFollowsTheFileOfAuthorities(@TempDir Path next) throws Exception {
+        lead("192.0.2.1", Optional.empty());
+        String both = Files.readString(authorityIn(folder)) + Files.readString(authorityIn(next));
+
+        Files.writeString(authorityIn(folder), both);
+        advanceSeconds(1);
+
+        assertThat(mapsWith(Base64Text.encode(both))).containsExactly("cluster-info");
+    }
+
+    private List<String> mapsWith(String text) {
+        return list(ApiKind.CONFIG_MAP).stream()
+                .filter(map -> map.tree().path("data").toString().contains(text))
+                .map(KubeObject::name)
+                .toList();
+    }
+
+    private Path authorityIn(Path keys) {
+        return PkiDirectory.open(keys, clock, new SecureRandom()).authorityCertificate();
+    }
+
+    /// Starts a machine that runs the controllers.
+    private ControllerContext lead(String address, Optional<WorkerSettings.Endpoint> balancer) {
+        var settings =
+                new WorkerSettings(
+                        address, balancer, Optional.empty(), "images.test", Duration.ofHours(1));
+        Path authorities = authorityIn(folder);
+        var join =
+                JoinCredentials.create(
+                        settings.nodeEndpoint(6443),
+                        PemFiles.certificates(authorities).getFirst(),
+                        START.plus(settings.tokenTtl()),
+                        new SecureRandom());
+        return run(context -> {
+            var _ = WorkerInstaller.registerToken(context, address, join);
+            var _ = WorkerInstaller.register(context, settings, authorities, join);
+        });
     }
 
     private ControllerContext start() {
