@@ -64,9 +64,14 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
 
     /// The command `leme up`, to which the caller may add.
     public static List<String> lemeUpCommand(List<String> javaOptions) {
-        List<String> command = lemeCommand(List.of(), "io.leme.launcher.LemeMain", javaOptions);
+        List<String> command = lemeClusterCommand(javaOptions);
         command.add("up");
         return command;
+    }
+
+    /// The program `leme`, to which the caller adds `up`, `member` or `ca`.
+    public static List<String> lemeClusterCommand(List<String> javaOptions) {
+        return lemeCommand(List.of(), "io.leme.launcher.LemeMain", javaOptions);
     }
 
     /// The command `leme promote`.

@@ -3,13 +3,17 @@ package io.leme.bench.rig;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.leme.bench.cluster.ServerProcess;
 import io.leme.bench.cluster.Startup;
 import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -24,10 +28,13 @@ public final class Rig implements AutoCloseable {
     private static final String SUBNET = "192.168.77.";
     private static final String API_HOST = "api.rig.invalid";
     private static final int WORKERS = 2;
+    private static final int REPLICAS = 3;
 
     final Machine control;
     final RigControlPlane controlPlane;
     final List<Machine> workers = new ArrayList<>();
+    final List<Machine> replicas = new ArrayList<>();
+    private final Map<Machine, ServerProcess> kubelets = new HashMap<>();
     private final Closer closer;
 
     private Rig(RigSettings settings, Consumer<String> progress, Closer closer)
@@ -41,7 +48,13 @@ public final class Rig implements AutoCloseable {
             workers.add(closer.add(Machine.boot("worker-" + i, SUBNET + (10 + i), directory)));
             workers.getLast().connectTo(control);
         }
-        controlPlane = new RigControlPlane(control, settings);
+        if (settings.controlPlane() == RigControlPlane.Kind.REPLICATED) {
+            for (int i = 1; i <= REPLICAS; i++) {
+                replicas.add(closer.add(Machine.boot("leme-" + i, SUBNET + (20 + i), directory)));
+                replicas.getLast().connectTo(control);
+            }
+        }
+        controlPlane = new RigControlPlane(control, replicas, settings);
         if (settings.controlPlane() == RigControlPlane.Kind.KUBEADM) {
             startStaticPods(settings, progress);
         } else {
@@ -110,8 +123,15 @@ public final class Rig implements AutoCloseable {
         keepConntrackLimits();
         for (Machine worker : workers) {
             progress.accept("joining " + worker.name());
-            new RigNode(worker).start(command);
+            kubelets.put(worker, new RigNode(worker).start(command));
         }
+    }
+
+    void restartKubelet(Machine worker) throws IOException {
+        Process old = Objects.requireNonNull(kubelets.get(worker)).process();
+        old.children().forEach(ProcessHandle::destroy);
+        old.onExit().join();
+        kubelets.put(worker, new RigNode(worker).startKubelet());
     }
 
     /// kube-proxy would raise limits that belong to the host.
@@ -175,7 +195,7 @@ public final class Rig implements AutoCloseable {
     }
 
     List<Machine> machines() {
-        return Stream.concat(Stream.of(control), workers.stream()).toList();
+        return Stream.of(List.of(control), workers, replicas).flatMap(List::stream).toList();
     }
 
     String kubectl(String command, String... arguments) throws IOException, InterruptedException {

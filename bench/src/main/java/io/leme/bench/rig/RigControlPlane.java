@@ -16,18 +16,23 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The servers of a rig's control plane. They run as processes on a machine that is no node.
+/// The servers of a rig's control plane. They run as processes on a machine that is no node, or on
+/// replicas for which that machine is the load balancer.
 public final class RigControlPlane implements ProcessGroup {
     private static final String POD_NETWORK = "10.244.0.0/16";
+    private static final String WORKERS = "--workers --cluster-cidr " + POD_NETWORK;
     private static final Pattern JOIN = Pattern.compile("(kubeadm join \\S+ --token .*)\n");
 
     private final Machine machine;
+    private final List<Machine> replicas;
     private final RigSettings settings;
     private final Map<String, ServerProcess> servers = new LinkedHashMap<>();
 
     /// Who serves the API, and who runs the controllers and the scheduler.
     public enum Kind {
         LEME,
+        /// Leme on three further machines, behind a load balancer.
+        REPLICATED,
         /// Leme, with the controllers and the scheduler of Kubernetes.
         MIXED,
         KUBERNETES,
@@ -38,6 +43,7 @@ public final class RigControlPlane implements ProcessGroup {
         List<String> programs() {
             return switch (this) {
                 case LEME -> List.of();
+                case REPLICATED -> List.of("haproxy");
                 case MIXED -> List.of("kube-controller-manager", "kube-scheduler");
                 case KUBERNETES, KUBEADM ->
                         List.of(
@@ -49,7 +55,8 @@ public final class RigControlPlane implements ProcessGroup {
         }
     }
 
-    RigControlPlane(Machine machine, RigSettings settings) {
+    RigControlPlane(Machine machine, List<Machine> replicas, RigSettings settings) {
+        this.replicas = replicas;
         this.machine = machine;
         this.settings = settings;
     }
@@ -58,6 +65,7 @@ public final class RigControlPlane implements ProcessGroup {
     String start() throws IOException, InterruptedException {
         return switch (settings.controlPlane()) {
             case LEME -> startLeme();
+            case REPLICATED -> startReplicas();
             case MIXED -> {
                 String join = startLeme();
                 startControllers();
@@ -69,22 +77,66 @@ public final class RigControlPlane implements ProcessGroup {
     }
 
     private String startLeme() throws IOException, InterruptedException {
+        String join = up("leme", machine, WORKERS + " --advertise-address " + machine.address());
+        copyKubeconfig(machine);
+        return join;
+    }
+
+    private String startReplicas() throws IOException, InterruptedException {
+        Machine first = replicas.getFirst();
+        String join =
+                startReplica(first, WORKERS + " --control-plane-endpoint " + machine.address());
+        for (Machine next : replicas.subList(1, replicas.size())) {
+            startReplica(next, leme(first, "member invite").replaceFirst("^.*leme up ", ""));
+        }
+        copyKubeconfig(first);
+        machine.write(
+                "/rig/haproxy.cfg",
+                RigDirectory.resource("haproxy.cfg")
+                        .formatted(replicas.stream().map(Machine::address).toArray()));
+        launch("haproxy", Machine.words("haproxy -db -f /rig/haproxy.cfg"))
+                .awaitReady(
+                        "haproxy",
+                        Polling.NORMAL,
+                        () -> machine.run("sh -c", "kubectl get --raw /readyz || :").equals("ok"));
+        return join;
+    }
+
+    private String startReplica(Machine replica, String flags)
+            throws IOException, InterruptedException {
+        return up(replica.name(), replica, flags + " --bind-address " + replica.address());
+    }
+
+    /// Runs `leme up`, and returns the command that it prints for workers.
+    private String up(String name, Machine host, String flags)
+            throws IOException, InterruptedException {
         List<String> command = ServerProgram.lemeUpCommand(settings.javaOptions());
-        command.addAll(
-                Machine.words(
-                        "--workers --data-dir /rig/leme --advertise-address",
-                        machine.address(),
-                        "--cluster-cidr",
-                        POD_NETWORK));
-        ServerProcess leme = launch("leme", command);
+        command.addAll(Machine.words(flags, "--data-dir", dataDirectory(host)));
+        ServerProcess leme = host.start("leme", command);
+        servers.put(name, leme);
         Matcher join = JOIN.matcher("");
         leme.awaitReady(
-                "leme", Polling.NORMAL, () -> join.reset(Files.readString(leme.log())).find());
-        String kubeconfig = Files.readString(machine.rig().resolve("leme", "kubeconfig"));
+                name, Polling.NORMAL, () -> join.reset(Files.readString(leme.log())).find());
+        return join.group(1);
+    }
+
+    /// Runs a command such as `member invite` on a machine of Leme, and returns its output.
+    String leme(Machine host, String words) throws IOException, InterruptedException {
+        List<String> command = ServerProgram.lemeClusterCommand(settings.javaOptions());
+        command.addAll(Machine.words(words, "--data-dir", dataDirectory(host)));
+        return host.run("env", command.toArray(String[]::new));
+    }
+
+    /// Gives kubectl the credentials of a machine of Leme, and the address that workers use.
+    void copyKubeconfig(Machine host) throws IOException, InterruptedException {
         Files.writeString(
                 machine.rig().resolve("kubeconfig"),
-                kubeconfig.replace("//localhost:", "//" + machine.address() + ":"));
-        return join.group(1);
+                host.run("cat", dataDirectory(host) + "/kubeconfig")
+                        .replaceFirst("https://[^:]+", "https://" + machine.address()));
+    }
+
+    String dataDirectory(Machine host) {
+        return host.equals(machine) ? "/rig/leme" : "/rig/" + host.name() + "/data";
     }
 
     /// Returns when Leme's own controllers and scheduler stand by.

@@ -26,7 +26,8 @@ record RigNode(Machine machine) {
     /// Starts the kubelet when kubeadm has configured it, in the place of systemd.
     ///
     /// @param command `kubeadm join` or `kubeadm init`
-    void start(String command) throws IOException, InterruptedException {
+    /// @return the kubelet
+    ServerProcess start(String command) throws IOException, InterruptedException {
         startRuntime();
         machine.write(
                 "/etc/kubernetes/kubelet.conf.d/rig.conf", RigDirectory.resource("kubelet.conf"));
@@ -40,20 +41,24 @@ record RigNode(Machine machine) {
                 "kubeadm",
                 Polling.NORMAL,
                 () -> Files.readString(kubeadm.log()).contains("Starting the kubelet"));
-        ServerProcess kubelet =
-                machine.start(
-                        "kubelet",
-                        Machine.words(
-                                """
-                                kubelet --config /var/lib/kubelet/config.yaml
-                                --config-dir /etc/kubernetes/kubelet.conf.d
-                                --bootstrap-kubeconfig /etc/kubernetes/bootstrap-kubelet.conf
-                                --kubeconfig /etc/kubernetes/kubelet.conf
-                                """));
+        ServerProcess kubelet = startKubelet();
         kubelet.awaitReady("the kubelet", Polling.NORMAL, () -> !kubeadm.isAlive());
         if (kubeadm.process().exitValue() != 0) {
             throw new IOException(
                     "kubeadm failed:\n" + kubeadm.logTail() + "\n" + kubelet.logTail());
         }
+        return kubelet;
+    }
+
+    ServerProcess startKubelet() throws IOException {
+        return machine.start(
+                "kubelet",
+                Machine.words(
+                        """
+                        kubelet --config /var/lib/kubelet/config.yaml
+                        --config-dir /etc/kubernetes/kubelet.conf.d
+                        --bootstrap-kubeconfig /etc/kubernetes/bootstrap-kubelet.conf
+                        --kubeconfig /etc/kubernetes/kubelet.conf
+                        """));
     }
 }

@@ -244,7 +244,8 @@ public final class BenchCommands {
             until Ctrl-C, or runs the command after `--` on the control plane's machine.
             $ leme bench rig
             $ leme bench rig --control-plane kubernetes -- kubectl get nodes
-            --control-plane leme|mixed|kubernetes|kubeadm = leme  mixed is Leme with the
+            --control-plane leme|replicated|mixed|kubernetes|kubeadm = leme
+                replicated is Leme on three machines behind HAProxy; mixed is Leme with the
                 controllers and the scheduler of Kubernetes; kubernetes also has etcd and
                 kube-apiserver; kubeadm runs those four as static pods on all machines.
             --network FILE  Manifest of a pod network (default: bridges and static routes).
