@@ -114,11 +114,10 @@ public final class StoreMain {
     private static void logStart(StoreSettings settings) {
         Logger log = log();
         log.info(
-                "starting member {} ({}) of cluster {}, {} member(s), etcd API {}, settings {}",
+                "starting member {} ({}) of cluster {}, etcd API {}, settings {}",
                 settings.member().name(),
                 Long.toHexString(settings.member().id()),
                 Long.toHexString(settings.cluster().clusterId()),
-                settings.cluster().members().size(),
                 Release.ETCD_VERSION,
                 settings.cluster().fingerprint());
     }

@@ -364,14 +364,15 @@ public final class StoreServer implements AutoCloseable {
         events.join(services.maintenanceServices().maintenance().compactions());
         var quota = services.maintenanceServices().quota();
         resources.add("disk monitor", stored.disks.monitor(state, node, quota, threads));
-        var membership = new MembershipTasks(settings, node, services.members(), state, threads);
-        var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
+        var membership =
+                new MembershipTasks(settings, node, services.members(), state, threads, tasks);
+        var _ = membership.start(events).thenRun(() -> removed.complete(null));
         factory.checkInitialState(services.members());
         following.start(services, events, metrics);
         copied = following.follower().map(Follower::complete).orElse(copied);
         var _ = published.thenRun(() -> following.requireFlag(events, halt));
-        membership.compareClocks(tasks, log.clock);
-        var upgrade = membership.upgradeFormat(tasks, events.counts(), log.proposals, log.clock);
+        membership.compareClocks(log.clock);
+        var upgrade = membership.upgradeFormat(events.counts(), log.proposals, log.clock);
         return new ServiceStage(services, membership, upgrade);
     }
 
@@ -379,7 +380,7 @@ public final class StoreServer implements AutoCloseable {
         storeMetrics.state(stored.state, log.node.health());
         storeMetrics.watches(stored.hub);
         storeMetrics.applied(events.counts());
-        storeMetrics.members(services.members()::isLearner);
+        storeMetrics.members(services.members()::lacksVote);
         storeMetrics.quota(settings.member().maintenance().quotaBytes(), stored.root);
         storeMetrics.services(services, events.counts());
         new OperationMetrics(metrics).of(stored.state, events.counts(), services);

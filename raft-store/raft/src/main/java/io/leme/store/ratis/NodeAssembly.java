@@ -81,6 +81,7 @@ final class NodeAssembly {
 
     final RatisServer server;
     final PeerChannels channels;
+    final PeerService service;
     final RatisLeadership leadership;
     final RatisLog log;
     final RatisReadIndex readIndex;
@@ -99,7 +100,6 @@ final class NodeAssembly {
     private final Ticker ticker;
     private final RaftClock clock;
     private final ElectionTimeout timeout;
-    private final PeerService service;
     private final LeadershipConfirmation confirmation;
     private final FollowerObserver observer;
     private final AppliedIndex applied;
@@ -158,7 +158,7 @@ final class NodeAssembly {
                         supervisor);
         bridge.connect(server.division(), checkpoints);
         voter = new RatisVoter(history, server.division());
-        membership = new RatisMembership(server, channels, observer, threads.completions());
+        membership = new RatisMembership(server, bridge, channels, observer, threads.completions());
         entrySizes = new EntrySizeLimits(server.division());
         LogTasks.install(server.division(), directory, entrySizes::beforeWrite);
         if (settings.fsync()) {
@@ -330,6 +330,7 @@ final class NodeAssembly {
         timeout.allowFor(scheduling);
         timeout.check();
         server.check();
+        server.learnerTimeout().check(clock.nanos());
         quorum.check();
         sickLeader.check();
     }

@@ -12,11 +12,15 @@ import io.leme.store.ratis.peer.PeerChannels;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
@@ -24,6 +28,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.StalledStaging;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 import org.slf4j.Logger;
@@ -34,7 +39,11 @@ final class RatisMembership implements Membership {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMembership.class);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
+    /// Under load a member is always some entries behind.
+    private static final long MAX_ENTRIES_BEHIND = 256;
+
     private final RatisServer server;
+    private final StateMachineBridge bridge;
     private final PeerChannels channels;
     private final FollowerObserver observer;
     private final Executor blocking;
@@ -44,11 +53,13 @@ final class RatisMembership implements Membership {
     /// @param blocking runs what may block for seconds
     RatisMembership(
             RatisServer server,
+            StateMachineBridge bridge,
             PeerChannels channels,
             FollowerObserver observer,
             Executor blocking) {
         this.blocking = blocking;
         this.server = server;
+        this.bridge = bridge;
         this.channels = channels;
         this.observer = observer;
     }
@@ -65,6 +76,21 @@ final class RatisMembership implements Membership {
             }
         }
         return peers;
+    }
+
+    @Override
+    public Set<Long> voters() {
+        RaftConfiguration last = server.division().getRaftConf();
+        long committed = server.division().getRaftLog().getLastCommittedIndex();
+        RaftConfiguration members =
+                last.getLogEntryIndex() <= committed
+                        ? last
+                        : bridge.appliedConfiguration().orElse(last);
+        Collection<RaftPeer> before = members.getPreviousPeers();
+        return members.getCurrentPeers().stream()
+                .filter(voter -> before.isEmpty() || before.contains(voter))
+                .map(voter -> PeerIds.member(voter.getId()))
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -117,6 +143,11 @@ final class RatisMembership implements Membership {
     }
 
     @Override
+    public void skipStalledCatchUp(LongPredicate unwanted) {
+        StalledStaging.end(server.division(), peer -> unwanted.test(PeerIds.member(peer)));
+    }
+
+    @Override
     public void setAddress(long id, PeerEndpoint endpoint) {
         channels.setAddress(new Member(id, endpoint));
     }
@@ -138,6 +169,16 @@ final class RatisMembership implements Membership {
     public double progress(long id) {
         long last = server.division().getRaftLog().getLastCommittedIndex();
         return followers(id).mapToDouble(follower -> progress(follower, last)).max().orElse(0);
+    }
+
+    @Override
+    public boolean isInSync(long id) {
+        long committed = server.division().getRaftLog().getLastCommittedIndex();
+        int timeoutMillis = server.division().properties().minRpcTimeoutMs();
+        return acknowledged(id) >= Math.max(0, committed - MAX_ENTRIES_BEHIND)
+                && followers(id)
+                        .anyMatch(
+                                it -> it.getLastRpcResponseTime().elapsedTimeMs() < timeoutMillis);
     }
 
     /// The last entry that a member is known to have; -1 unless this one leads.

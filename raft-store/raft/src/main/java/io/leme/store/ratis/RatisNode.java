@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.RatisInternals;
 
@@ -116,6 +117,12 @@ public final class RatisNode implements AutoCloseable {
 
     public Membership membership() {
         return assembly.membership;
+    }
+
+    /// Refuses the proposals, read indexes and checkpoints that these members ask for. The test
+    /// runs on the event loop for each call.
+    public void refuse(LongPredicate removedMembers) {
+        assembly.service.refuse(removedMembers);
     }
 
     public Voter voter() {

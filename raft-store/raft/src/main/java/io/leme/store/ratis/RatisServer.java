@@ -42,6 +42,7 @@ import org.apache.ratis.server.impl.ConfigurationWrites;
 import org.apache.ratis.server.impl.ElectionTimers;
 import org.apache.ratis.server.impl.FlushListener;
 import org.apache.ratis.server.impl.InlineReplyExecutor;
+import org.apache.ratis.server.impl.LearnerTimeout;
 import org.apache.ratis.server.impl.LogWorkerShutdown;
 import org.apache.ratis.server.impl.PauseMonitor;
 import org.apache.ratis.server.impl.TransferControl;
@@ -57,6 +58,7 @@ final class RatisServer implements AutoCloseable {
     private final RaftServer.Division division;
     private final Supervisor supervisor;
     private final PeerPort port;
+    private final LearnerTimeout learnerTimeout;
     private volatile boolean started;
 
     private RatisServer(
@@ -65,6 +67,7 @@ final class RatisServer implements AutoCloseable {
         this.division = division;
         this.supervisor = supervisor;
         this.port = port;
+        learnerTimeout = new LearnerTimeout(division);
     }
 
     /// The two sides of the calls between members.
@@ -108,8 +111,9 @@ final class RatisServer implements AutoCloseable {
                         .setThreadGroup(supervisor)
                         .build();
         RaftServer.Division division = server.getDivision(group.getGroupId());
-        port.connect(division, former, bridge::origin);
-        return new RatisServer(server, division, supervisor, port);
+        var built = new RatisServer(server, division, supervisor, port);
+        port.connect(division, former, bridge::origin, built.learnerTimeout::leaderHeard);
+        return built;
     }
 
     /// Ratis would end the process over some failures, without saying why. When it is first told
@@ -175,6 +179,10 @@ final class RatisServer implements AutoCloseable {
                 || !isRunning(division.getInfo().getLifeCycleState())) {
             supervisor.stopped("the log stopped by itself");
         }
+    }
+
+    LearnerTimeout learnerTimeout() {
+        return learnerTimeout;
     }
 
     boolean isClosing() {

@@ -16,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -28,8 +29,10 @@ import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.EntryCache;
 import org.apache.ratis.server.storage.FileInfo;
@@ -86,6 +89,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
 
     private volatile Runnable beforeLogFlush = () -> {};
     private volatile @Nullable EntryCache cache;
+    private volatile Optional<RaftConfiguration> appliedConfiguration = Optional.empty();
 
     private volatile @Nullable SnapshotInfo durable;
     private volatile RaftServer.@Nullable Division division;
@@ -209,6 +213,13 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
         directory.configurationWritten(Objects.requireNonNull(division).getRaftStorage());
+        var entry = LogEntryProto.newBuilder().setIndex(index).setConfigurationEntry(members);
+        appliedConfiguration = Optional.of(LogProtoUtils.toRaftConfiguration(entry.build()));
+    }
+
+    /// The last one since the start.
+    Optional<RaftConfiguration> appliedConfiguration() {
+        return appliedConfiguration;
     }
 
     private void applied(LogPosition position, int bytes) {

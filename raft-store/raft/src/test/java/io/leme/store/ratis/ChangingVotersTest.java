@@ -19,6 +19,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One member whose leader, member 1, is lost at the worst moment of a change.
 @Tag("server")
@@ -100,6 +102,24 @@ class ChangingVotersTest {
 
         assertThat(member.getInfo().getLifeCycleState()).isEqualTo(LifeCycle.State.RUNNING);
         assertThat(votesFor(1)).isFalse();
+    }
+
+    /// With the third member it would be a quorum of which the old voter may know nothing.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneOfAPairDoesNotStandUntilItsLogHasTheWholeChange(boolean endIsOffered) {
+        start(1, 3);
+        leader.send(message(TERM, voters(0, List.of(1, 2, 3), List.of(1))));
+        if (endIsOffered) {
+            leader.offerSnapshot(Entries.notification(TERM, voters(5, List.of(1, 2, 3), STABLE)));
+            assertThat(member.getRaftConf().getLogEntryIndex()).isEqualTo(5);
+        }
+        leader.close();
+
+        cluster.passTimeUntil(
+                "its election timer has run out", () -> member.getInfo().getLeaderId() == null);
+
+        assertThat(member.getInfo().isFollower()).isTrue();
     }
 
     @Test

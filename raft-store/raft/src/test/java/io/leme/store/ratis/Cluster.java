@@ -260,7 +260,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     /// As [#heal], and the old connections are reset, so that the members connect again at once.
-    void reconnect(int member) {
+    public void reconnect(int member) {
         heal(member);
         for (int other : others(member)) {
             relay(member, other).reset();

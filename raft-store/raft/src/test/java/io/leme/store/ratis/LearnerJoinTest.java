@@ -75,6 +75,37 @@ class LearnerJoinTest {
         }
     }
 
+    @Test
+    void aLearnerForgetsASilentLeader() {
+        try (Cluster cluster = aClusterWithALearner()) {
+            cluster.isolate(3);
+
+            cluster.passTimeUntil(
+                    "it has no leader",
+                    () -> cluster.node(3).log().leadership().leader().isEmpty());
+        }
+    }
+
+    @Test
+    void aLearnerThatDiesWhileItIsTakenInCatchesUpLater() {
+        try (Cluster cluster = Cluster.startWithNewcomers(directory, 2, 3)) {
+            Node leader = cluster.leader();
+            cluster.stop(3);
+
+            var change = leader.log().membership().change(peers(cluster, leader, true));
+            eventually(
+                    "the change ends",
+                    () -> {
+                        leader.log().membership().skipStalledCatchUp(_ -> false);
+                        return change.isDone();
+                    });
+
+            assertThat(change).isCompleted();
+            cluster.start(3);
+            submit(cluster, leader, "to a learner");
+        }
+    }
+
     private Cluster aClusterWithALearner() {
         return aClusterWithALearner(3);
     }

@@ -7,11 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Membership;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.server.impl.Campaign;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A member that was removed from the cluster and is still one of the log.
 @Tag("cluster")
@@ -35,6 +39,35 @@ class LeavingTest {
             assertThat(members.isRemoved(leaving.member())).isTrue();
             get(ended);
             assertThat(leaving.halts()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaderThatIsElectedDuringTheChangeSendsItsLogOnlyIfItStaysAsALearner(boolean stays) {
+        try (Cluster cluster = Cluster.start(directory, 2)) {
+            Cluster.Node leader = cluster.leaderAmong(List.of(1));
+            cluster.isolate(2);
+            var peers = List.of(cluster.peer(1, 1, false), cluster.peer(1, 2, true));
+            var _ = leader.log().membership().change(stays ? peers : peers.subList(0, 1));
+            eventually("the change has begun", () -> leader.log().membership().mayLackVote(1));
+            assertThat(leader.log().membership().voters()).containsOnly(1L, 2L);
+            Campaign.resign(leader.division());
+            cluster.reconnect(2);
+
+            var _ = get(cluster.leaderAmong(List.of(1)).submit("after"));
+
+            assertThat(leader.log().membership().voters()).containsOnly(1L);
+            if (stays) {
+                eventually(
+                        "it has the entry",
+                        () -> cluster.node(2).state().lines().contains("after"));
+            } else {
+                cluster.passTimeUntil(
+                        "it stands for election",
+                        () -> cluster.node(2).division().getInfo().isCandidate());
+                assertThat(cluster.node(2).state().lines()).isEmpty();
+            }
         }
     }
 

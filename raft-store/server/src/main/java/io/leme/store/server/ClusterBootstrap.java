@@ -11,16 +11,19 @@ import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.peer.DescribeClusterCall;
 import io.leme.store.server.discovery.Discovery;
 import io.leme.store.service.cluster.ClusterDescription;
+import io.leme.store.service.cluster.KnownCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +79,7 @@ public final class ClusterBootstrap {
         }
         long id = settings.member().id();
         List<ClusterDescription> answers =
-                allDescriptions().stream()
+                askOthers(FIRST_START_TIMEOUT, _ -> false).stream()
                         .filter(cluster -> cluster.clusterId() == settings.cluster().clusterId())
                         .toList();
         if (answers.stream().anyMatch(cluster -> cluster.started().contains(id))) {
@@ -97,14 +100,31 @@ public final class ClusterBootstrap {
         }
     }
 
+    /// Prefers a member that awaits this one. Another may be behind, and know no member with these
+    /// URLs, or the one that this one replaces.
     private StoreSettings join() {
+        List<ClusterDescription> answers = askOthers(FIRST_START_TIMEOUT, this::awaitsThisMember);
+        if (answers.isEmpty()) {
+            throw new InvalidSettingsException(NO_ANSWER);
+        }
         ClusterDescription known =
-                describeCluster(FIRST_START_TIMEOUT)
-                        .orElseThrow(() -> new InvalidSettingsException(NO_ANSWER));
-        long id = ownId(known);
+                answers.stream()
+                        .filter(answer -> ownId(answer).isPresent())
+                        .findFirst()
+                        .orElseThrow(this::notAdded);
+        long id = ownId(known).orElseThrow();
         return isFounder(id, known.clusterId())
                 ? settings
                 : settings.asAdded(id, known.clusterId(), addresses(known));
+    }
+
+    private boolean awaitsThisMember(ClusterDescription cluster) {
+        return ownId(cluster).filter(id -> !cluster.started().contains(id)).isPresent();
+    }
+
+    private InvalidSettingsException notAdded() {
+        return new InvalidSettingsException(
+                "the cluster knows no member with the peer URLs " + ownUrls() + ": add it first");
     }
 
     /// Starts with existing data. A member that was added later asks for the current addresses of
@@ -119,39 +139,62 @@ public final class ClusterBootstrap {
                 Long.toHexString(owner.clusterId()),
                 settings.member().dataDirectory());
         if (!owner.founders().isEmpty()) {
+            warnOfUnknownMembers(owner);
             return settings.asFounder(owner.memberId(), owner.clusterId(), owner.founders());
         }
-        List<MemberAddress> known =
-                describeCluster(RESTART_TIMEOUT)
-                        .map(this::addresses)
-                        .filter(all -> all.stream().anyMatch(m -> m.id() == owner.memberId()))
-                        .orElse(List.of(self(owner.memberId())));
+        Predicate<ClusterDescription> isOwn = cluster -> cluster.clusterId() == owner.clusterId();
+        List<MemberAddress> known = new ArrayList<>();
+        askOthers(RESTART_TIMEOUT, isOwn).stream()
+                .filter(isOwn)
+                .findFirst()
+                .ifPresent(cluster -> known.addAll(addresses(cluster)));
+        if (known.stream().noneMatch(member -> member.id() == owner.memberId())) {
+            known.add(self(owner.memberId()));
+        }
         return settings.asAdded(owner.memberId(), owner.clusterId(), known);
+    }
+
+    /// The operator may believe that these members have copies of the data.
+    private void warnOfUnknownMembers(Owner owner) {
+        Set<URI> known = new HashSet<>();
+        owner.founders().forEach(founder -> known.addAll(founder.peerUrls()));
+        KnownCluster.savedPeerUrls(settings.member().dataDirectory())
+                .values()
+                .forEach(urls -> urls.stream().map(URI::create).forEach(known::add));
+        List<URI> unknown = othersUrls().filter(url -> !known.contains(url)).toList();
+        if (!unknown.isEmpty()) {
+            LOG.warn(
+                    "--initial-cluster is ignored, because the data directory has a cluster"
+                            + " already, with no member at {}: 'etcdctl member add' adds one",
+                    unknown);
+        }
     }
 
     private boolean isFounder(long id, long clusterId) {
         return id == settings.member().id() && clusterId == settings.cluster().clusterId();
     }
 
-    /// Asks the other members, one after the other, until one answers.
-    private Optional<ClusterDescription> describeCluster(Duration timeout) {
+    /// Asks all other members at once, because some may be slow or gone.
+    ///
+    /// @return only the first answer that is `enough`, or else all answers
+    private List<ClusterDescription> askOthers(
+            Duration timeout, Predicate<ClusterDescription> enough) {
         Optional<PeerTls> tls = tls();
-        return othersUrls().flatMap(url -> describeCluster(url, tls, timeout).stream()).findFirst();
-    }
-
-    /// Asks all other members at once: founders that start together may all be slow to answer.
-    private List<ClusterDescription> allDescriptions() {
-        Optional<PeerTls> tls = tls();
-        try (ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<CompletableFuture<Optional<ClusterDescription>>> answers =
-                    othersUrls()
-                            .map(url ->
-                                    CompletableFuture.supplyAsync(
-                                            () -> describeCluster(url, tls, FIRST_START_TIMEOUT),
-                                            calls))
-                            .toList();
-            return answers.stream().flatMap(answer -> answer.join().stream()).toList();
+        var first = new CompletableFuture<List<ClusterDescription>>();
+        List<ClusterDescription> all = new CopyOnWriteArrayList<>();
+        List<CompletableFuture<Void>> calls = new ArrayList<>();
+        for (URI url : othersUrls().toList()) {
+            Runnable call =
+                    () -> {
+                        Optional<ClusterDescription> answer = describeCluster(url, tls, timeout);
+                        answer.ifPresent(all::add);
+                        answer.filter(enough).map(List::of).ifPresent(first::complete);
+                    };
+            calls.add(CompletableFuture.runAsync(call, Thread::startVirtualThread));
         }
+        var ended = CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new));
+        var _ = CompletableFuture.anyOf(first, ended).join();
+        return first.getNow(all);
     }
 
     private Stream<URI> othersUrls() {
@@ -195,21 +238,23 @@ public final class ClusterBootstrap {
     }
 
     /// Host names are looked up only if no member has the same URLs as text.
-    private long ownId(ClusterDescription known) {
-        List<String> own =
-                settings.member().urls().peer().stream().map(URI::toString).sorted().toList();
+    private Optional<Long> ownId(ClusterDescription known) {
+        List<String> own = ownUrls();
         for (Map.Entry<Long, List<String>> member : known.peerUrls().entrySet()) {
             if (member.getValue().stream().sorted().toList().equals(own)) {
-                return member.getKey();
+                return Optional.of(member.getKey());
             }
         }
         for (MemberAddress member : addresses(known)) {
             if (SocketUrl.areSameSockets(member.peerUrls(), settings.member().urls().peer())) {
-                return member.id();
+                return Optional.of(member.id());
             }
         }
-        throw new InvalidSettingsException(
-                "the cluster knows no member with the peer URLs " + own + ": add it first");
+        return Optional.empty();
+    }
+
+    private List<String> ownUrls() {
+        return settings.member().urls().peer().stream().map(URI::toString).sorted().toList();
     }
 
     private List<MemberAddress> addresses(ClusterDescription known) {

@@ -3,6 +3,9 @@ package io.leme.store.server;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.leme.store.apply.Applier;
+import io.leme.store.apply.MemberRecord;
+import io.leme.store.command.Command;
+import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.StoreSettings;
@@ -55,13 +58,18 @@ public final class MembershipTasks {
     private final FirstStartCheck firstStart;
     private final Applier state;
     private final int maxFormat;
+    private final boolean oddVoters;
+    private final PeriodicTasks tasks;
 
     public MembershipTasks(
             StoreSettings settings,
             RatisNode node,
             Members members,
             Applier state,
-            StoreExecutors threads) {
+            StoreExecutors threads,
+            PeriodicTasks tasks) {
+        this.oddVoters = settings.member().reconfiguration().oddVoters();
+        this.tasks = tasks;
         this.node = node;
         this.members = members;
         this.threads = threads;
@@ -78,15 +86,26 @@ public final class MembershipTasks {
                         directory, members, () -> state.applied().index(), peers, threads.disks);
         addresses = new PeerAddresses(self(settings), known, members, log);
         exchange = new StatusExchange(leadership, node.voter(), log, peers, known, addresses);
-        reconciler = new RaftMembershipReconciler(members, state::members, log, leadership);
-        removal = new SelfRemoval(leadership, members, state::members, log, reconciler, peers);
+        reconciler =
+                new RaftMembershipReconciler(
+                        members, state::members, log, leadership, tasks::submit);
+        removal =
+                new SelfRemoval(
+                        leadership,
+                        members,
+                        state::members,
+                        log,
+                        reconciler,
+                        peers,
+                        addresses::members);
         firstStart =
                 new FirstStartCheck(leadership.self(), node.voter(), log, peers, threads.disks);
     }
 
     /// Completes when this member was removed from its cluster and should stop.
-    public CompletableFuture<Void> start(PeriodicTasks tasks, ApplyEventDispatcher events) {
+    public CompletableFuture<Void> start(ApplyEventDispatcher events) {
         events.join(() -> tasks.submit(this::membersChanged));
+        node.refuse(reconciler::isExcluded);
         tasks.submit(removal::run);
         members.refresh();
         addresses.run();
@@ -101,7 +120,7 @@ public final class MembershipTasks {
     }
 
     public FormatUpgrade upgradeFormat(
-            PeriodicTasks tasks, AppliedCounters applied, Proposer proposer, RevisionClock clock) {
+            AppliedCounters applied, Proposer proposer, RevisionClock clock) {
         var correction = new TimeCorrection(clock, node.leadership(), state, proposer);
         tasks.schedule(CHECK, correction::run);
         var formats =
@@ -119,7 +138,7 @@ public final class MembershipTasks {
         return upgrade;
     }
 
-    public void compareClocks(PeriodicTasks tasks, RevisionClock clock) {
+    public void compareClocks(RevisionClock clock) {
         var comparison =
                 new ClockComparison(
                         clock,
@@ -145,22 +164,42 @@ public final class MembershipTasks {
         return firstStart
                 .known()
                 .thenCompose(_ -> proposeUntilApplied(afterRefill(proposer), self))
+                .thenCompose(_ -> moveIfAlone(proposer, self))
                 .thenCompose(_ ->
                         voter.history() == Voter.History.LOST
                                 ? CompletableFuture.runAsync(() -> refilled(voter), threads.disks)
                                 : CompletableFuture.completedFuture(null));
     }
 
+    /// With `--odd-voters` the only member takes the peer URLs that it advertises now, because
+    /// nobody calls it at the old ones.
+    private CompletableFuture<Void> moveIfAlone(Proposer proposer, PublishMember self) {
+        List<MemberRecord> all = members.list();
+        boolean moved =
+                all.size() == 1
+                        && all.getFirst().id() == self.id()
+                        && !all.getFirst().peerUrls().equals(self.peerUrls());
+        if (!oddVoters || !moved) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (state.auth().enabled()) {
+            LOG.warn("only root may change this member's peer URLs: run 'etcdctl member update'");
+            return CompletableFuture.completedFuture(null);
+        }
+        LOG.info("the peer URLs of this member are {} from now on", self.peerUrls());
+        return proposeUntilApplied(proposer, new MemberChange.Update(self.id(), self.peerUrls()));
+    }
+
     /// Retries, because it needs a quorum.
-    private CompletableFuture<Void> proposeUntilApplied(Proposer proposer, PublishMember self) {
+    private CompletableFuture<Void> proposeUntilApplied(Proposer proposer, Command command) {
         var applied = new CompletableFuture<Void>();
-        propose(proposer, self, applied);
+        propose(proposer, command, applied);
         return applied;
     }
 
-    private void propose(Proposer proposer, PublishMember self, CompletableFuture<Void> applied) {
-        Runnable retry = () -> propose(proposer, self, applied);
-        var proposed = proposer.propose(self);
+    private void propose(Proposer proposer, Command command, CompletableFuture<Void> applied) {
+        Runnable retry = () -> propose(proposer, command, applied);
+        var proposed = proposer.propose(command);
         var _ =
                 proposed.whenComplete((_, failure) -> {
                     if (failure == null) {
@@ -205,6 +244,9 @@ public final class MembershipTasks {
             urls.put(member.id(), member.peerUrls().stream().map(URI::toString).toList());
         }
         return new PeerAddresses.Self(
-                settings.member().id(), RatisSettingsFactory.listensWithTls(settings), urls);
+                settings.member().id(),
+                RatisSettingsFactory.listensWithTls(settings),
+                urls,
+                settings.member().reconfiguration().oddVoters());
     }
 }

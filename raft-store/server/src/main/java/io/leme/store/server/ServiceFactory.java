@@ -170,6 +170,7 @@ public final class ServiceFactory {
                         settings.added() ? List.of() : cluster.members(),
                         reconfiguration.strict(),
                         reconfiguration.maxLearners(),
+                        reconfiguration.oddVoters(),
                         urls -> cluster.newMemberId(urls, Instant.now().getEpochSecond())),
                 state::members,
                 node.readIndex(),

@@ -34,13 +34,19 @@ final class InProcessMember implements AutoCloseable {
 
     final String name;
     final Path directory;
-    final int peerPort = FreePorts.take();
-    final String peerUrl = "http://127.0.0.1:" + peerPort;
+    final int peerPort;
+    final String peerUrl;
     private final List<String> halts = new CopyOnWriteArrayList<>();
     private StoreServer server;
     private ManagedChannel channel;
 
     InProcessMember(Path parent, String name) {
+        this(parent, name, FreePorts.take());
+    }
+
+    InProcessMember(Path parent, String name, int peerPort) {
+        this.peerPort = peerPort;
+        this.peerUrl = "http://127.0.0.1:" + peerPort;
         this.name = name;
         this.directory = parent.resolve(name);
     }
@@ -69,6 +75,15 @@ final class InProcessMember implements AutoCloseable {
 
     void awaitReady() throws Exception {
         server.ready().get(2, TimeUnit.MINUTES);
+    }
+
+    void awaitRemoval() throws Exception {
+        server.removed().get(2, TimeUnit.MINUTES);
+        stop();
+    }
+
+    ManagedChannel channel() {
+        return channel;
     }
 
     void put(String key) {

@@ -16,9 +16,12 @@ PARAMETER(voters, 3);    /* at the start */
 PARAMETER(elections, 2); /* these three create at most ENTRIES - 2 entries, a change two of them */
 PARAMETER(writes, 1);
 PARAMETER(changes, 0);
+PARAMETER(pairs, 0);     /* the only voter of three members promotes both others at once */
 
 /* The reconciler changes two voters in one step. */
 VARIANT(changes_two_voters);
+/* As in Ratis, one of such a pair stands before the change is complete. */
+VARIANT(pair_stands);
 
 PROPERTY(one_leader_in_a_term);
 PROPERTY(leaders_have_what_is_committed);
@@ -63,7 +66,8 @@ hidden short i, j;
 /* The first entry of the leader's term that it has not committed. */
 #define UNCOMMITTED(m) (IS_READY(m) -> NEXT(commit[m], last[m]) : entry[last[m]].config)
 /* LeaderElection of Ratis: the only voter needs no votes while it adds a second one. */
-#define WINS(m, votes) (IS_QUORUM(votes, last[m]) || entry[last[m]].before == ONLY(m))
+#define WINS(m, votes) (IS_QUORUM(votes, last[m]) || \
+    (entry[last[m]].before == ONLY(m) && size[entry[last[m]].now] == 2))
 
 inline append(is_config, new_now, new_before) {
     entries++;
@@ -118,14 +122,15 @@ inline replicate() {
             written++;
             append(false, entry[last[me]].now, entry[last[me]].before)
         }
-    :: atomic { /* RaftMembershipReconciler: one other member gets its vote, or is removed. */
+    :: atomic { /* RaftMembershipReconciler: one other member gets its vote, or loses it. */
             IS_READY(me) && changed < changes && IS_SETTLED(me) ->
             do
             :: choice + 1 < (me == members - 1 -> me : members) -> choice++
             :: choice != me -> break
             od;
             d_step {
-                i = (changes_two_voters -> (ONLY(members) - 1) & ~ONLY(me) : ONLY(choice));
+                j = changes_two_voters || (pairs && entry[last[me]].now == ONLY(me));
+                i = (j -> (ONLY(members) - 1) & ~ONLY(me) : ONLY(choice));
                 changed++;
                 append(true, entry[last[me]].now ^ i, entry[last[me]].now);
                 choice = 0
@@ -173,7 +178,11 @@ inline take_over() {
     append(true, entry[last[me]].now, entry[last[me]].now)
 }
 
-#define MAY_STAND(m) (terms <= elections && !LEADS(m) && IN(m, entry[last[m]].now))
+/* VoterPair */
+#define JOINS_AS_PAIR(m, e) \
+    (size[entry[e].now] == 3 && size[entry[e].before] == 1 && !IN(m, entry[e].before))
+#define MAY_STAND(m) (terms <= elections && !LEADS(m) && IN(m, entry[last[m]].now) && \
+    (pair_stands || !JOINS_AS_PAIR(m, last[m])))
 
 inline found_cluster() {
     for (i : 0 .. ONLY(MEMBERS) - 1) { size[i] = SIZE(i) }

@@ -15,4 +15,8 @@ public record MemberRecord(
     public MemberRecord(long id, String name, List<String> peerUrls, List<String> clientUrls) {
         this(id, name, peerUrls, clientUrls, false);
     }
+
+    public MemberRecord withLearner(boolean isLearner) {
+        return new MemberRecord(id, name, peerUrls, clientUrls, isLearner);
+    }
 }

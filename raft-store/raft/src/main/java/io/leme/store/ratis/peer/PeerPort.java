@@ -54,8 +54,12 @@ public final class PeerPort implements AutoCloseable {
     ///
     /// @param former members whose calls are refused
     /// @param origin of this member's state; empty while it has no data
+    /// @param leaderHeard runs for each message with entries and each heartbeat
     public void connect(
-            RaftServer.Division division, Set<Long> former, Supplier<OptionalLong> origin) {
+            RaftServer.Division division,
+            Set<Long> former,
+            Supplier<OptionalLong> origin,
+            Runnable leaderHeard) {
         commits.connect(division);
         var filter =
                 new RaftCallFilter(
@@ -72,17 +76,15 @@ public final class PeerPort implements AutoCloseable {
         var raft = new RaftService(division, filter, turns);
         var appends =
                 new AppendService(
-                        new CorrectedAppends(division),
+                        new CorrectedAppends(division, leaderHeard),
                         filter,
                         turns,
                         commits,
                         term -> leaderDisconnected(division, term));
         methods =
                 (method, caller, stream) -> {
-                    Optional<Long> member =
-                            caller.flatMap(PeerIds::parseMember)
-                                    .filter(id -> channels.traffic().ofKnown(id).isPresent());
-                    member.map(channels.traffic()::of).ifPresent(stream::countFor);
+                    Optional<Long> member = caller.flatMap(PeerIds::parseMember);
+                    member.flatMap(channels.traffic()::ofKnown).ifPresent(stream::countFor);
                     return switch (method) {
                         case RatisMessages.APPEND_ENTRIES -> appends.accept(stream);
                         case RatisMessages.REQUEST_VOTE -> raft.requestVote(stream);

@@ -6,6 +6,7 @@ import io.leme.store.consensus.PeerCounters;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.replication.NoticeDemand;
+import io.leme.store.ratis.replication.RaftCallFilter;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
@@ -17,10 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Serves our own calls on the peer port. Calls of another cluster are refused.
+/// Serves our own calls on the peer port. Calls of another cluster are refused. A removed member
+/// gets no checkpoint and none of the log's calls, but may still ask whether it was removed.
 public final class PeerService {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
@@ -33,6 +36,7 @@ public final class PeerService {
             };
     private volatile Consumer<LogPosition> commitListener = committed -> {};
     private volatile Consumer<LogPosition> flushListener = flushed -> {};
+    private volatile LongPredicate removed = _ -> false;
 
     public PeerService(long cluster, NoticeDemand demand) {
         this.demand = demand;
@@ -43,6 +47,10 @@ public final class PeerService {
         if (handlers.putIfAbsent(kind, handler) != null) {
             throw new IllegalStateException("peer call kind " + kind + " has a handler already");
         }
+    }
+
+    public void refuse(LongPredicate removedMembers) {
+        removed = removedMembers;
     }
 
     public void serveCheckpoints(CheckpointSource source) {
@@ -59,21 +67,20 @@ public final class PeerService {
         flushListener = listener;
     }
 
-    /// @param caller 0 unless it names a known member
+    /// @param caller the member that the call names, or 0
     StreamListener accept(String method, long caller, PeerStream stream) {
         return switch (method) {
-            case PeerProtocol.CALL -> new SingleRequest(stream, request -> call(request, stream));
-            case PeerProtocol.CALLS -> new CallStreamServer(stream, this::handle);
+            case PeerProtocol.CALL ->
+                    new SingleRequest(stream, request -> call(caller, request, stream));
+            case PeerProtocol.CALLS ->
+                    new CallStreamServer(stream, request -> handle(caller, request));
             case PeerProtocol.COMMITTED -> new NoticeStream(stream, commitListener);
             case PeerProtocol.FLUSHED -> {
                 demand.connect(message -> stream.send(OutboundMessage.of(message)));
                 yield new NoticeStream(stream, flushListener);
             }
             case PeerProtocol.CHECKPOINT ->
-                    new SingleRequest(
-                            stream,
-                            request ->
-                                    checkpoints.stream(caller, parse(request).payload(), stream));
+                    new SingleRequest(stream, request -> sendCheckpoint(caller, request, stream));
             default ->
                     throw new StreamException(
                             GrpcCode.UNIMPLEMENTED, "not a method of the peer port");
@@ -84,9 +91,18 @@ public final class PeerService {
         return PeerProtocol.parse(ByteBuffer.wrap(message), cluster);
     }
 
-    private void call(byte[] request, PeerStream stream) {
+    private void sendCheckpoint(long caller, byte[] request, PeerStream stream) {
+        if (removed.test(caller)) {
+            throw RaftCallFilter.removed();
+        }
+        // Unknown callers share one copy, which bounds the number of copies.
+        long member = stream.counters().isPresent() ? caller : 0;
+        checkpoints.stream(member, parse(request).payload(), stream);
+    }
+
+    private void call(long caller, byte[] request, PeerStream stream) {
         var _ =
-                handle(ByteBuffer.wrap(request))
+                handle(caller, ByteBuffer.wrap(request))
                         .whenComplete((reply, failure) -> {
                             if (failure == null) {
                                 stream.send(OutboundMessage.of(reply));
@@ -98,8 +114,11 @@ public final class PeerService {
     }
 
     /// @throws StreamException if the caller is no member of this cluster
-    private CompletableFuture<byte[]> handle(ByteBuffer message) {
+    private CompletableFuture<byte[]> handle(long caller, ByteBuffer message) {
         PeerProtocol.Request request = PeerProtocol.parse(message, cluster);
+        if (request.kind() < RatisPeerCalls.FIRST_KIND && removed.test(caller)) {
+            return CompletableFuture.failedFuture(RaftCallFilter.removed());
+        }
         PeerCalls.Handler handler = handlers.get(request.kind());
         if (handler == null) {
             return CompletableFuture.failedFuture(

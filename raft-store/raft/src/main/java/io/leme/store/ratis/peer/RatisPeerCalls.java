@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 /// [PeerCalls] for the layers above, whose calls are of kind 16 and up.
 public final class RatisPeerCalls implements PeerCalls {
-    private static final byte FIRST_KIND = 16;
+    static final byte FIRST_KIND = 16;
 
     private final PeerService service;
     private final PeerChannels channels;

@@ -38,8 +38,10 @@ public final class CorrectedAppends implements RaftServerAsynchronousProtocol {
 
     private final RaftServer.Division division;
     private final RaftServerAsynchronousProtocol ratis;
+    private final Runnable leaderHeard;
 
-    public CorrectedAppends(RaftServer.Division division) {
+    public CorrectedAppends(RaftServer.Division division, Runnable leaderHeard) {
+        this.leaderHeard = leaderHeard;
         this.division = division;
         this.ratis = (RaftServerAsynchronousProtocol) division;
     }
@@ -47,6 +49,7 @@ public final class CorrectedAppends implements RaftServerAsynchronousProtocol {
     @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(
             AppendEntriesRequestProto request) throws IOException {
+        leaderHeard.run();
         AppendEntriesRequestProto corrected = withJoin(withPrevious(withCheckedCommit(request)));
         if (request.getEntriesCount() == 0) {
             return ratis.appendEntriesAsync(corrected);

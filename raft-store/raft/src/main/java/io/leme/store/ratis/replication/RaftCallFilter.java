@@ -125,7 +125,8 @@ public final class RaftCallFilter {
         return due;
     }
 
-    private static StreamException removed() {
+    /// The refusal of a call of a former member.
+    public static StreamException removed() {
         return new StreamException(
                 GrpcCode.PERMISSION_DENIED,
                 "the member has been permanently removed from the cluster");

@@ -160,8 +160,9 @@ final class ElectionTimer extends FollowerState {
                     || isAppending()) {
                 return false;
             }
-            if (!server.getRaftConf().containsInConf(server.getId())) {
-                forgetLeader();
+            if (!server.getRaftConf().containsInConf(server.getId())
+                    || VoterPair.forbidsStanding(server)) {
+                forgetLeader(server);
                 return false;
             }
             LOG.info(
@@ -175,7 +176,7 @@ final class ElectionTimer extends FollowerState {
     }
 
     @SuppressWarnings("NullAway") // Ratis has no annotations
-    private void forgetLeader() {
+    static void forgetLeader(RaftServerImpl server) {
         server.getState().setLeader(null, "an election timeout");
     }
 

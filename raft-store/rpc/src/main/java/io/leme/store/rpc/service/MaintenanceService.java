@@ -220,7 +220,7 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
                         .setRaftIndex(status.committedIndex())
                         .setRaftAppliedIndex(status.appliedIndex())
                         .setRaftTerm(status.term())
-                        .setIsLearner(members.isLearner())
+                        .setIsLearner(members.lacksVote())
                         .addAllErrors(status.errors())
                         .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
                         .build();

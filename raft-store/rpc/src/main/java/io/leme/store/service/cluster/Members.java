@@ -20,16 +20,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /// Lists and changes the members of the cluster: its founders, each with what it published at its
 /// start, and members that were added later, without removed ones.
 ///
 /// A change is a replicated command. Raft's own membership follows it ([RaftMembershipReconciler]).
+///
+/// With `--odd-voters` the registry only says who may vote, and Raft says who does. A member that
+/// waits for a vote is listed as a learner, but serves all calls.
 public final class Members {
     /// A learner that has less of the leader's log cannot be promoted (etcd:
     /// `readyPercentThreshold`).
@@ -37,6 +43,9 @@ public final class Members {
 
     /// A promotion waits for Raft's configuration for five seconds at most.
     private static final int VOTE_CHECKS = 250;
+
+    /// A removal takes up to two changes and a transfer of the leadership.
+    private static final int REMOVAL_CHECKS = 2 * VOTE_CHECKS;
 
     private static final long VOTE_CHECK_MILLIS = 20;
 
@@ -51,6 +60,9 @@ public final class Members {
     private final PromotionCounters promotions = new PromotionCounters();
     private volatile boolean learner;
 
+    /// The answer to the last request to this member for its own removal.
+    private volatile CompletableFuture<Void> ownRemoval = CompletableFuture.completedFuture(null);
+
     /// @param strict refuse changes that would endanger the quorum (etcd:
     ///   `--strict-reconfig-check`)
     /// @param newId computes the id of a new member from its sorted peer URLs
@@ -59,6 +71,7 @@ public final class Members {
             List<MemberAddress> founders,
             boolean strict,
             int maxLearners,
+            boolean oddVoters,
             ToLongFunction<List<String>> newId) {
         public Settings {
             founders = List.copyOf(founders);
@@ -95,6 +108,14 @@ public final class Members {
 
     /// Lists the members that this one knows of, without asking the leader.
     public List<MemberRecord> list() {
+        if (!settings.oddVoters) {
+            return registered();
+        }
+        Set<Long> voters = log.voters();
+        return registered().stream().map(it -> it.withLearner(!voters.contains(it.id()))).toList();
+    }
+
+    private List<MemberRecord> registered() {
         MemberRegistry known = registry.get();
         Map<Long, MemberRecord> all = new HashMap<>();
         known.members().forEach(member -> all.put(member.id(), member));
@@ -118,7 +139,7 @@ public final class Members {
     }
 
     ClusterDescription describe() {
-        return ClusterDescription.of(settings.clusterId, list());
+        return ClusterDescription.of(settings.clusterId, registered());
     }
 
     boolean wasRemoved(long member) {
@@ -127,7 +148,7 @@ public final class Members {
 
     /// The ids of the members in [#list()].
     public List<Long> ids() {
-        return list().stream().map(MemberRecord::id).toList();
+        return registered().stream().map(MemberRecord::id).toList();
     }
 
     /// True for a member that may lead.
@@ -135,7 +156,24 @@ public final class Members {
         return list().stream().anyMatch(known -> known.id() == member && !known.learner());
     }
 
+    boolean keepsVotersOdd() {
+        return settings.oddVoters;
+    }
+
+    /// Those that have published themselves, because a member may withhold its vote until then.
+    Set<Long> eligibleToVote() {
+        return registry.get().members().stream()
+                .filter(member -> !member.learner() && !member.name().isEmpty())
+                .map(MemberRecord::id)
+                .collect(Collectors.toSet());
+    }
+
     /// True while this member has no vote.
+    public boolean lacksVote() {
+        return settings.oddVoters ? !log.voters().contains(self) : learner;
+    }
+
+    /// True from when this member was added as a learner until it is promoted.
     public boolean isLearner() {
         return learner;
     }
@@ -152,13 +190,27 @@ public final class Members {
             return StoreError.BAD_MEMBER_URLS.failedFuture();
         }
         Proposer bound = proposers.get();
-        long id = settings.newId.applyAsLong(urls);
         return readIndex
                 .await()
                 .thenCompose(passed -> checkAdd(asLearner))
-                .thenRun(() -> requireNoConflict(id, urls, asLearner))
-                .thenCompose(_ -> add(bound, new MemberChange.Add(id, urls, asLearner)))
-                .thenApply(done -> new MemberRecord(id, "", urls, List.of(), asLearner));
+                .thenCompose(_ -> {
+                    long id = unusedId(urls);
+                    requireNoConflict(id, urls, asLearner);
+                    var added =
+                            new MemberRecord(
+                                    id, "", urls, List.of(), asLearner || settings.oddVoters);
+                    return add(bound, new MemberChange.Add(id, urls, asLearner))
+                            .thenApply(_ -> added);
+                });
+    }
+
+    /// The same URLs give the same id for a second, in which their member may be replaced.
+    private long unusedId(List<String> urls) {
+        long id = settings.newId.applyAsLong(urls);
+        while (wasRemoved(id)) {
+            id++;
+        }
+        return id;
     }
 
     /// Stores the founders that never started first, because the new member knows only stored ones.
@@ -186,7 +238,7 @@ public final class Members {
     }
 
     private CompletableFuture<Void> checkAdd(boolean asLearner) {
-        return settings.strict
+        return settings.strict && !settings.oddVoters
                 ? strict.refusalToAdd(list(), asLearner).thenAccept(Members::failIfPresent)
                 : CompletableFuture.completedFuture(null);
     }
@@ -194,21 +246,67 @@ public final class Members {
     /// Checks URLs before the number of learners, as etcd does.
     private void requireNoConflict(long id, List<String> urls, boolean asLearner) {
         requireUnused(urls, id);
-        long learners = list().stream().filter(MemberRecord::learner).count();
+        long learners = registered().stream().filter(MemberRecord::learner).count();
         if (asLearner && learners >= settings.maxLearners) {
             throw new StoreErrorException(StoreError.TOO_MANY_LEARNERS);
         }
     }
 
-    public CompletableFuture<Result> remove(long id) {
+    /// With `--odd-voters` it completes only when Raft has settled without the member, because the
+    /// caller may destroy it next.
+    public CompletableFuture<Void> remove(long id) {
         Proposer bound = proposers.get();
         return readIndex
                 .await()
-                .thenCompose(passed -> checkRemove(require(id)))
-                .thenCompose(_ -> bound.propose(new MemberChange.Remove(id)));
+                .thenCompose(_ -> {
+                    if (wasRemoved(id)) {
+                        // A caller that repeats its request takes this error for a success.
+                        return awaitRemoval(id, CompletableFuture.completedFuture(null))
+                                .thenCompose(_ -> StoreError.MEMBER_NOT_FOUND.failedFuture());
+                    }
+                    var change = new MemberChange.Remove(id);
+                    return checkRemove(id)
+                            .thenCompose(_ -> awaitRemoval(id, bound.propose(change)));
+                });
     }
 
-    private CompletableFuture<Void> checkRemove(MemberRecord member) {
+    private CompletableFuture<Void> awaitRemoval(long id, CompletableFuture<?> proposed) {
+        if (!settings.oddVoters) {
+            return proposed.thenApply(_ -> null);
+        }
+        CompletableFuture<Void> settled =
+                proposed.thenCompose(_ -> await(() -> isSettledWithout(id), REMOVAL_CHECKS));
+        if (id == self) {
+            // This member gets no more entries, so only leftLog() can report the success.
+            CompletableFuture<Void> earlier = ownRemoval;
+            ownRemoval = settled;
+            var _ = settled.thenAccept(earlier::complete);
+        }
+        return settled;
+    }
+
+    /// Whether Raft has committed an odd number of voters, and has no such member.
+    boolean isSettledWithout(long id) {
+        return log.isRemoved(id) && !log.mayLackVote(id) && log.voters().size() % 2 == 1;
+    }
+
+    /// Whether a caller waits for this member's own removal.
+    boolean awaitsOwnRemoval() {
+        return !ownRemoval.isDone();
+    }
+
+    /// Called when the leader has confirmed this member's removal, before it stops.
+    void leftLog() {
+        ownRemoval.complete(null);
+    }
+
+    private CompletableFuture<Void> checkRemove(long id) {
+        MemberRecord member = require(id).withLearner(!isVoter(id));
+        if (settings.oddVoters && list().stream().allMatch(it -> it.id() == id || it.learner())) {
+            List<Long> spares = eligibleToVote().stream().filter(other -> other != id).toList();
+            return strict.refusalToHandOver(spares, READY_PROGRESS)
+                    .thenAccept(Members::failIfPresent);
+        }
         return settings.strict && !member.learner()
                 ? strict.refusalToRemove(list(), member).thenAccept(Members::failIfPresent)
                 : CompletableFuture.completedFuture(null);
@@ -245,8 +343,11 @@ public final class Members {
                 .await()
                 .thenCompose(passed -> {
                     if (!require(id).learner()) {
+                        if (settings.oddVoters && !isVoter(id)) {
+                            return StoreError.LEARNER_NOT_READY.failedFuture();
+                        }
                         // A caller that repeats its request takes this error for a success.
-                        return awaitVote(id, VOTE_CHECKS)
+                        return awaitVote(id)
                                 .thenCompose(_ -> StoreError.NOT_A_LEARNER.failedFuture());
                     }
                     return probe.progress(id).thenCompose(share -> promote(bound, id, share));
@@ -260,11 +361,16 @@ public final class Members {
         return settings.strict && !StrictReconfigCheck.mayPromote(list())
                 ? StoreError.NOT_ENOUGH_STARTED.failedFuture()
                 : proposer.propose(new MemberChange.Promote(id))
-                        .thenCompose(result -> awaitVote(id, VOTE_CHECKS).thenApply(_ -> result));
+                        .thenCompose(result -> awaitVote(id).thenApply(_ -> result));
     }
 
-    private CompletableFuture<Void> awaitVote(long id, int checksLeft) {
-        if (!log.mayLackVote(id)) {
+    /// With `--odd-voters` a promotion only makes a member eligible.
+    private CompletableFuture<Void> awaitVote(long id) {
+        return await(() -> settings.oddVoters || !log.mayLackVote(id), VOTE_CHECKS);
+    }
+
+    private static CompletableFuture<Void> await(BooleanSupplier condition, int checksLeft) {
+        if (condition.getAsBoolean()) {
             return CompletableFuture.completedFuture(null);
         }
         if (checksLeft == 0) {
@@ -272,7 +378,7 @@ public final class Members {
         }
         return new CompletableFuture<Integer>()
                 .completeOnTimeout(checksLeft - 1, VOTE_CHECK_MILLIS, TimeUnit.MILLISECONDS)
-                .thenCompose(left -> awaitVote(id, left));
+                .thenCompose(left -> await(condition, left));
     }
 
     private void requireUnused(List<String> urls, long owner) {
@@ -289,7 +395,7 @@ public final class Members {
     }
 
     private Optional<MemberRecord> find(long id) {
-        return list().stream().filter(member -> member.id() == id).findFirst();
+        return registered().stream().filter(member -> member.id() == id).findFirst();
     }
 
     private MemberRecord require(long id) {

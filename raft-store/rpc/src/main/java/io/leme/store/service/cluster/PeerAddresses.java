@@ -43,6 +43,7 @@ public final class PeerAddresses {
     private final LongFunction<CompletableFuture<Boolean>> isReachable;
     private final Map<Long, Route> routes = new HashMap<>();
     private @Nullable Sources sources;
+    private Set<Long> members = Set.of();
 
     /// One for each other member, made anew only when the sources change.
     private List<Runnable> checks = List.of();
@@ -51,7 +52,10 @@ public final class PeerAddresses {
 
     /// @param secure whether this member listens with TLS
     /// @param initialUrls the peer URLs of the members that it was started with
-    public record Self(long id, boolean secure, Map<Long, List<String>> initialUrls) {}
+    /// @param onlyUrls never try the log's address of a member that has URLs. That of a founder
+    ///   that has moved may be `localhost`, where this member would answer itself.
+    public record Self(
+            long id, boolean secure, Map<Long, List<String>> initialUrls, boolean onlyUrls) {}
 
     public PeerAddresses(Self self, KnownCluster known, Members members, Membership membership) {
         this(self, () -> known.description().peerUrls(), membership, members::isReachable);
@@ -80,8 +84,11 @@ public final class PeerAddresses {
     private List<Runnable> checks(Map<Long, List<String>> known, List<Peer> peers) {
         List<Runnable> found = new ArrayList<>();
         Map<Long, List<PeerEndpoint>> listed = new HashMap<>();
-        (known.isEmpty() ? self.initialUrls() : known)
-                .forEach((id, urls) -> listed.put(id, endpoints(urls)));
+        known.forEach((id, urls) -> listed.put(id, endpoints(urls)));
+        if (!known.containsKey(self.id())) {
+            // A new member replays URLs that are older than those it was started with.
+            self.initialUrls().forEach((id, urls) -> listed.put(id, endpoints(urls)));
+        }
         Map<Long, PeerEndpoint> logged = new HashMap<>();
         for (Peer peer : peers) {
             logged.put(peer.id(), new PeerEndpoint(peer.host(), peer.port(), self.secure()));
@@ -91,6 +98,7 @@ public final class PeerAddresses {
         listed.forEach((id, own) -> {
             Optional<PeerEndpoint> last =
                     Optional.ofNullable(logged.get(id))
+                            .filter(_ -> own.isEmpty() || !self.onlyUrls())
                             .filter(old -> !isOfAnother(old, id, listed));
             if (id != self.id() && (!own.isEmpty() || last.isPresent())) {
                 Route route =
@@ -100,7 +108,13 @@ public final class PeerAddresses {
                 found.add(() -> route.check(own, last));
             }
         });
+        members = Set.copyOf(listed.keySet());
         return found;
+    }
+
+    /// All that the state, the log or another member has named.
+    public synchronized Set<Long> members() {
+        return members;
     }
 
     /// Where a member is called; empty for an unknown one.

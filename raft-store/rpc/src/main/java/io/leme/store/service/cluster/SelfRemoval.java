@@ -6,6 +6,7 @@ import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -36,18 +37,22 @@ public final class SelfRemoval {
     private final Membership membership;
     private final Leadership leadership;
     private final PeerCalls peers;
+    private final Supplier<Set<Long>> others;
     private final CompletableFuture<Void> completed = new CompletableFuture<>();
     private boolean leaving;
     private long runsWithoutLeader;
 
     /// @param reconciler tells removed members, where this one leads, whether they may stop
+    /// @param others the members with an address, which the state may not know yet
     public SelfRemoval(
             Leadership leadership,
             Members members,
             Supplier<MemberRegistry> registry,
             Membership membership,
             RaftMembershipReconciler reconciler,
-            PeerCalls peers) {
+            PeerCalls peers,
+            Supplier<Set<Long>> others) {
+        this.others = others;
         this.self = leadership.self();
         this.leadership = leadership;
         this.members = members;
@@ -64,7 +69,7 @@ public final class SelfRemoval {
 
     /// Completes when this member was removed and is not needed any more.
     public CompletableFuture<Void> completed() {
-        return completed.copy();
+        return completed.thenRun(members::leftLog);
     }
 
     public void run() {
@@ -73,6 +78,8 @@ public final class SelfRemoval {
         }
         if (registry.get().removed().contains(self)) {
             leave();
+        } else if (members.awaitsOwnRemoval()) {
+            askOthers();
         } else if (leadership.leader().isPresent()) {
             runsWithoutLeader = 0;
         } else if (++runsWithoutLeader % RUNS_BETWEEN_QUESTIONS == 0) {
@@ -94,7 +101,7 @@ public final class SelfRemoval {
 
     private void askOthers() {
         byte[] question = PeerCalls.payload(self);
-        for (long other : members.ids()) {
+        for (long other : others.get()) {
             if (other == self) {
                 continue;
             }

@@ -34,6 +34,18 @@ record StrictReconfigCheck(MemberProbe probe) {
                         (alive, others) -> unhealthyIf(alive && others < quorum(left.size())));
     }
 
+    /// The last vote needs one of the `spares` that runs and has `minProgress` of the log.
+    CompletableFuture<Optional<StoreError>> refusalToHandOver(
+            List<Long> spares, double minProgress) {
+        CompletableFuture<Boolean> found = CompletableFuture.completedFuture(false);
+        for (long spare : spares) {
+            var caughtUp = probe.progress(spare).thenApply(share -> share >= minProgress);
+            var ready = probe.isReachable(spare).thenCombine(caughtUp, Boolean::logicalAnd);
+            found = found.thenCombine(ready, Boolean::logicalOr);
+        }
+        return found.thenApply(any -> unhealthyIf(!any));
+    }
+
     /// The learner counts as started, because it has caught up.
     static boolean mayPromote(List<MemberRecord> members) {
         List<MemberRecord> voters = voters(members);

@@ -21,7 +21,7 @@ class LearnerPromotionTest {
     private MemberRegistry registry = registry(true);
     private final Members members =
             new Members(
-                    new Members.Settings(7, List.of(), true, 1, _ -> 0),
+                    new Members.Settings(7, List.of(), true, 1, false, _ -> 0),
                     () -> registry,
                     new OpenGate(),
                     () ->

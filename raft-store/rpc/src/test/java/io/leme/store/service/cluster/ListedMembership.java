@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 
 /// A log whose members are a list. A change lasts until the test ends it.
 final class ListedMembership implements Membership {
@@ -52,6 +54,22 @@ final class ListedMembership implements Membership {
     @Override
     public double progress(long id) {
         return progress;
+    }
+
+    @Override
+    public Set<Long> voters() {
+        return peers.stream()
+                .filter(peer -> !peer.learner())
+                .map(Peer::id)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void skipStalledCatchUp(LongPredicate unwanted) {}
+
+    @Override
+    public boolean isInSync(long id) {
+        return progress == 1;
     }
 
     @Override

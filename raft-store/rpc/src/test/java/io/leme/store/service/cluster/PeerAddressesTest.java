@@ -62,9 +62,24 @@ class PeerAddressesTest {
         assertThat(afterAWhile(addresses(false))).isEqualTo("http://down:2");
     }
 
+    @Test
+    void aNewMemberNeverCallsWhereTheFounderWasBeforeItMoved() {
+        var told = Map.of(1L, List.of("http://new:1"), 2L, List.of("http://moved:2"));
+        PeerAddresses addresses = addresses(new PeerAddresses.Self(1, false, told, true));
+        log.answering.add("http://log:2");
+        assertThat(afterAWhile(addresses)).as("while it replays").isEqualTo("http://moved:2");
+
+        urls.putAll(told);
+        assertThat(afterAWhile(addresses)).isEqualTo("http://moved:2");
+    }
+
     private PeerAddresses addresses(boolean secure) {
+        return addresses(new PeerAddresses.Self(1, secure, Map.of(), false));
+    }
+
+    private PeerAddresses addresses(PeerAddresses.Self self) {
         return new PeerAddresses(
-                new PeerAddresses.Self(1, secure, Map.of()),
+                self,
                 () -> urls,
                 log,
                 id -> CompletableFuture.completedFuture(log.answering.contains(log.known.get(id))));

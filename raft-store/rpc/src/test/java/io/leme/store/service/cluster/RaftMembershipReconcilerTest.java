@@ -23,7 +23,7 @@ class RaftMembershipReconcilerTest {
     private MemberRegistry registry = MemberRegistry.EMPTY;
     private final Members members = members(() -> registry, leadership, calls.of(1));
     private final RaftMembershipReconciler roster =
-            new RaftMembershipReconciler(members, () -> registry, log, leadership);
+            new RaftMembershipReconciler(members, () -> registry, log, leadership, Runnable::run);
 
     @Test
     void aRemovedLeaderTakesOthersInWhileNobodyCanTakeItsPlace() {
@@ -70,7 +70,7 @@ class RaftMembershipReconcilerTest {
     static Members members(
             Supplier<MemberRegistry> registry, Leadership leadership, PeerCalls peers) {
         return new Members(
-                new Members.Settings(7, List.of(), true, 1, urls -> 0),
+                new Members.Settings(7, List.of(), true, 1, false, urls -> 0),
                 registry,
                 new OpenGate(),
                 () -> command -> CompletableFuture.failedFuture(new IllegalStateException()),

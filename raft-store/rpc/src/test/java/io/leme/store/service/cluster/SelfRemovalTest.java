@@ -114,8 +114,18 @@ class SelfRemovalTest {
             PeerCalls peers = calls.of(self);
             Members members =
                     RaftMembershipReconcilerTest.members(() -> registry, leadership, peers);
-            roster = new RaftMembershipReconciler(members, () -> registry, log, leadership);
-            departure = new SelfRemoval(leadership, members, () -> registry, log, roster, peers);
+            roster =
+                    new RaftMembershipReconciler(
+                            members, () -> registry, log, leadership, Runnable::run);
+            departure =
+                    new SelfRemoval(
+                            leadership,
+                            members,
+                            () -> registry,
+                            log,
+                            roster,
+                            peers,
+                            () -> Set.copyOf(members.ids()));
             gone = departure.completed();
         }
     }

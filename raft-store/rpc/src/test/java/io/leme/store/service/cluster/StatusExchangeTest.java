@@ -42,7 +42,10 @@ class StatusExchangeTest {
             known = new KnownCluster(home, members, () -> index, calls.of(id), Runnable::run);
             var addresses =
                     new PeerAddresses(
-                            new PeerAddresses.Self(id, false, Map.of()), known, members, log);
+                            new PeerAddresses.Self(id, false, Map.of(), false),
+                            known,
+                            members,
+                            log);
             addresses.run();
             exchange =
                     new StatusExchange(
