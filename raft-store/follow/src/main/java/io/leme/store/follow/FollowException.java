@@ -1,8 +1,8 @@
 package io.leme.store.follow;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.rpc.MemberConnection;
 
 /// Says why a follower can't go on, in words for an operator.
 sealed class FollowException extends RuntimeException {
@@ -20,17 +20,7 @@ sealed class FollowException extends RuntimeException {
     /// One line for any failure of a call to the source or to the log.
     static String describe(Throwable failure) {
         if (failure instanceof StatusRuntimeException call) {
-            Throwable cause = call.getCause();
-            while (cause != null && cause.getCause() != null) {
-                cause = cause.getCause();
-            }
-            if (call.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                return "no response in time";
-            }
-            return String.valueOf(
-                    cause == null || cause.getMessage() == null
-                            ? call.getStatus().getDescription()
-                            : cause.getMessage());
+            return MemberConnection.describe(call);
         }
         boolean expected =
                 failure instanceof FollowException || failure instanceof StoreErrorException;

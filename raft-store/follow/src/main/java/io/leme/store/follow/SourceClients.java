@@ -1,5 +1,6 @@
 package io.leme.store.follow;
 
+import io.leme.common.net.ConnectionFailure;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.tls.RestrictedTrustManager;
@@ -13,7 +14,6 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +59,7 @@ record SourceClients(FollowSettings settings) {
                         "cannot read "
                                 + url
                                 + "/metrics, so clients of that member are not counted: "
-                                + Objects.requireNonNullElse(failure.getCause(), failure));
+                                + ConnectionFailure.describe(failure));
             }
         }
         if (streams > 0) {

@@ -4,10 +4,12 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.leme.common.net.ConnectionFailure;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.error.StoreError;
@@ -29,9 +31,11 @@ import java.net.UnixDomainSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /// A connection to one member, of a command or of a follower. Thread-safe.
 public final class MemberConnection implements AutoCloseable {
@@ -39,6 +43,10 @@ public final class MemberConnection implements AutoCloseable {
 
     private static final int WINDOW_BYTES = 8 << 20;
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
+
+    /// gRPC reports these without a cause.
+    private static final Pattern CLOSED_BY_PEER =
+            Pattern.compile("Network closed|Connection closed|GOAWAY|RST_STREAM");
 
     private final SnapshotDownload.Member member;
     private final EventLoopGroup loop =
@@ -87,7 +95,7 @@ public final class MemberConnection implements AutoCloseable {
                 return connection;
             } catch (StatusRuntimeException refused) {
                 connection.close();
-                problems.add(member.endpoint() + ": " + refused.getMessage());
+                problems.add(member.endpoint() + ": " + describe(refused));
             }
         }
         throw new IOException(String.join("\n", problems));
@@ -104,7 +112,20 @@ public final class MemberConnection implements AutoCloseable {
     }
 
     IOException failure(StatusRuntimeException refused) {
-        return new IOException(member.endpoint() + ": " + refused.getMessage(), refused);
+        return new IOException(member.endpoint() + ": " + describe(refused), refused);
+    }
+
+    /// The member's own text, or plain words for a failed connection.
+    public static String describe(StatusRuntimeException failure) {
+        Status status = failure.getStatus();
+        String text = Objects.toString(status.getDescription(), status.getCode().name());
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return ConnectionFailure.SILENT;
+        }
+        if (status.getCause() != null) {
+            return ConnectionFailure.describe(failure);
+        }
+        return CLOSED_BY_PEER.matcher(text).find() ? ConnectionFailure.CLOSED : text;
     }
 
     /// Gets a new token, if there is an account. Returns the headers of further calls, to which the

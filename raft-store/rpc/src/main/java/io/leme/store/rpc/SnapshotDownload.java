@@ -7,6 +7,7 @@ import io.leme.store.rpc.service.SnapshotFormatHeader;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.SnapshotRequest;
 import io.leme.wire.rpc.SnapshotResponse;
+import io.leme.wire.rpc.StatusRequest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -67,6 +68,11 @@ public final class SnapshotDownload {
                                 StandardOpenOption.WRITE);
                 OutputStream stream = Channels.newOutputStream(target)) {
             SnapshotFormatHeader.askForArchive(connection.logIn());
+            // The download has no deadline, and would wait for a hung member forever.
+            var _ =
+                    MaintenanceGrpc.newBlockingStub(connection.channel())
+                            .withDeadlineAfter(MemberConnection.CALL_TIMEOUT)
+                            .status(StatusRequest.getDefaultInstance());
             Iterator<SnapshotResponse> pieces =
                     MaintenanceGrpc.newBlockingStub(connection.channel())
                             .snapshot(SnapshotRequest.getDefaultInstance());
