@@ -5,8 +5,8 @@ import io.leme.launcher.terminal.TerminalCommands;
 import io.leme.launcher.terminal.text.Terminal;
 import java.util.List;
 
-/// `leme log`, `get`, `diff`, `undo`, `top` and `console`. The system property `leme.program` is
-/// the name by which they were called, if that is not `leme`.
+/// The commands that are clients of a gateway or store, such as `leme log`. The system property
+/// `leme.program` is the name by which they were called, if that is not `leme`.
 public final class TerminalMain {
     private TerminalMain() {}
 

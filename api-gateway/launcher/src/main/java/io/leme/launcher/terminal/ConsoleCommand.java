@@ -28,6 +28,7 @@ final class ConsoleCommand extends ApiCommand {
         var endpoints = new EndpointOptions(line);
         if ((endpoints.isGiven() || line.isGiven("--console-port"))
                 && endpoints.selectsStore(terminal, List.of(), List.of("--console-port"))) {
+            line.exclude("--data-dir", "--console-port");
             StoreConsole.run(line, line.number("--console-port", 0, MAX_PORT), terminal);
         } else {
             super.connectAndRun(terminal);

@@ -3,18 +3,22 @@ package io.leme.launcher.terminal;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.history.Location;
 import io.leme.client.history.Moment;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
+import io.leme.client.maintenance.Maintenance;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.common.time.HumanTime;
 import io.leme.gateway.history.diff.DiffLimits;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.api.UpAddresses;
 import io.leme.launcher.terminal.key.EscapedBytes;
 import io.leme.launcher.terminal.key.KeyDocuments;
 import io.leme.launcher.terminal.key.KeyTransition;
@@ -44,36 +48,58 @@ abstract class KeyCommand {
     final CommandLine line;
     final Terminal terminal;
     final ChangePrinter printer;
-    private final ByteSequence key;
+    final ByteSequence key;
     private final boolean isPrefix;
 
     KeyCommand(CommandLine line, Terminal terminal) {
+        this(line, terminal, line.operands());
+    }
+
+    /// @param words the operands that name keys
+    KeyCommand(CommandLine line, Terminal terminal, List<String> words) {
         this.line = line;
         this.terminal = terminal;
         this.printer = new ChangePrinter(terminal, false);
-        this.isPrefix = line.isOn("--prefix");
-        List<String> words = line.operands();
+        this.isPrefix = line.declares("--prefix") && line.isOn("--prefix");
         if (words.size() != 1 || (words.getFirst().isEmpty() && !isPrefix)) {
-            throw new UsageException("name one key, or one prefix with --prefix ('' for all keys)");
+            throw new UsageException(
+                    line.declares("--prefix")
+                            ? "name one key, or one prefix with --prefix ('' for all keys)"
+                            : "the key is empty");
         }
         this.key = EscapedBytes.parse(words.getFirst());
     }
 
     /// A variable alone does not divert a line from a kubeconfig, because `pods` is a valid key
-    /// too.
+    /// too. No type begins with a slash.
     static boolean isSelected(CommandLine line, Terminal terminal) {
         var endpoints = new EndpointOptions(line);
-        return endpoints.selectsStore(terminal, OF_OBJECTS, List.of("--prefix"))
-                && (ClusterOptions.defaultFile(terminal).isEmpty()
-                        || endpoints.isGiven()
-                        || line.isGiven("--prefix"));
+        boolean selectsStore = endpoints.selectsStore(terminal, OF_OBJECTS, List.of("--prefix"));
+        if (endpoints.needsGateway(OF_OBJECTS)) {
+            return false;
+        }
+        return !line.declares("--kubeconfig")
+                || endpoints.isGiven()
+                || line.isGiven("--prefix")
+                || line.operands().stream().anyMatch(word -> word.startsWith("/"))
+                || ((selectsStore || line.operands().size() == 1)
+                        && !new ClusterOptions(line).hasKubeconfig(terminal));
     }
 
     /// @throws TerminalFailure to end with its message
     abstract void run(SelectedKeys keys) throws InterruptedException;
 
     final void connectAndRun() throws InterruptedException {
-        try (LemeClient client = new EndpointOptions(line).connect(terminal, REQUEST_TIMEOUT)) {
+        var endpoints =
+                new EndpointOptions(
+                        line,
+                        new ClusterOptions(line)
+                                .namedDirectory(terminal)
+                                .map(KeyCommand::addresses));
+        try (LemeClient client = endpoints.connect(terminal, REQUEST_TIMEOUT)) {
+            if (!endpoints.namesStore(terminal)) {
+                requireDefaultStore(client.maintenance());
+            }
             run(new SelectedKeys(client, isPrefix ? KeyRange.prefix(key) : KeyRange.single(key)));
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
@@ -81,12 +107,47 @@ abstract class KeyCommand {
                         "the store has no History service: it is etcd, or an older release",
                         "Follow it with 'leme store --follow', and query the follower.");
             }
-            throw new TerminalFailure(
-                    failure.text(),
-                    failure.is(ErrorReason.PERMISSION_DENIED)
-                            ? "You need a role that may read " + subject() + "."
-                            : "");
+            throw new TerminalFailure(failure.text(), advice(failure));
         }
+    }
+
+    private static UpAddresses addresses(UpDataDirectory data) {
+        return UpAddresses.of(data)
+                .orElseThrow(() ->
+                        new TerminalFailure(data.root() + " is not a data directory of 'leme up'"));
+    }
+
+    /// Fails without retries, because the user may have meant no store at all.
+    private void requireDefaultStore(Maintenance store) {
+        try {
+            store.status(store.endpoints().getFirst());
+        } catch (StoreException failure) {
+            if (failure.family() == ErrorFamily.NOT_NOW) {
+                throw new TerminalFailure(
+                        failure.text(),
+                        "Start 'leme store', name a store with --endpoints, or that of 'leme up' with --data-dir."
+                                + (line.declares("--kubeconfig")
+                                        ? " Objects need a kubeconfig."
+                                        : ""));
+            }
+        }
+    }
+
+    /// What to do after a failed call; may be empty.
+    String advice(StoreException failure) {
+        return failure.is(ErrorReason.PERMISSION_DENIED)
+                ? "You need a role that may read " + subject() + "."
+                : "";
+    }
+
+    /// The [#advice] of a command that only writes.
+    static String adviceAfterWrite(StoreException failure) {
+        if (failure.family() == ErrorFamily.UNKNOWN_OUTCOME) {
+            return "The write may have taken effect: check with 'leme get'.";
+        }
+        return failure.code() == ErrorCode.PERMISSION_DENIED
+                ? "Behind a gateway, write objects with kubectl; elsewhere, you need a role that may write."
+                : "";
     }
 
     /// Such as `the key '/a'`.

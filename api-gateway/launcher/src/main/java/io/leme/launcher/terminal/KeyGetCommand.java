@@ -1,5 +1,7 @@
 package io.leme.launcher.terminal;
 
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.StoreException;
 import io.leme.client.history.Moment;
 import io.leme.client.kv.KeyValue;
 import io.leme.common.cli.CommandLine;
@@ -41,7 +43,7 @@ final class KeyGetCommand extends KeyCommand {
 
     @Override
     void run(SelectedKeys keys) {
-        Moment moment = moment("--at", keys);
+        Moment moment = at(keys);
         keys.readAt(moment.revision(), this::print);
         table.print(terminal.out());
         if (found) {
@@ -53,6 +55,20 @@ final class KeyGetCommand extends KeyCommand {
                     "Use --prefix for all keys that begin with it, or --at for another time.");
         }
         terminal.note("No keys with " + subject() + " at " + describe(moment) + ".");
+    }
+
+    /// etcd has no History service, but reads the present and any revision.
+    private Moment at(SelectedKeys keys) {
+        try {
+            return moment("--at", keys);
+        } catch (StoreException failure) {
+            String typed = line.text("--at");
+            if (failure.code() != ErrorCode.UNIMPLEMENTED || !typed.matches("now|[1-9]\\d*")) {
+                throw failure;
+            }
+            return new Moment(
+                    typed.equals("now") ? keys.revision() : Long.parseLong(typed), null, 0);
+        }
     }
 
     private void print(KeyValue version) {

@@ -5,6 +5,7 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
 import io.leme.common.cli.UsageException;
 import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.status.StatusCommand;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
@@ -26,6 +27,12 @@ public final class TerminalCommands {
                     KeyLogCommand::new,
                     "get",
                     KeyGetCommand::new,
+                    "put",
+                    KeyPutCommand::new,
+                    "del",
+                    KeyDeleteCommand::new,
+                    "watch",
+                    KeyWatchCommand::new,
                     "diff",
                     KeyDiffCommand::new,
                     "undo",
@@ -42,13 +49,16 @@ public final class TerminalCommands {
         String typed = line.name(program);
         try {
             Optional<String> help = line.help(program);
+            boolean succeeded = true;
             if (help.isPresent()) {
                 terminal.out().print(help.get());
+            } else if (line.command().name().equals("status")) {
+                succeeded = new StatusCommand(line.check(), terminal).run();
             } else {
                 execute(line.check(), terminal);
             }
             terminal.out().flush();
-            return 0;
+            return succeeded ? 0 : FAILED;
         } catch (UsageException wrong) {
             report(terminal, typed + ": " + wrong.getMessage(), "Try: " + typed + " --help");
             return UsageException.EXIT_CODE;

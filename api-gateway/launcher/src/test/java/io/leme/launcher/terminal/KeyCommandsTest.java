@@ -1,6 +1,7 @@
 package io.leme.launcher.terminal;
 
 import static io.leme.client.kv.ByteSequence.utf8;
+import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +21,7 @@ import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.terminal.TestTerminal.Printed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PipedOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -85,6 +87,35 @@ class KeyCommandsTest {
         assertThat(values("/gone")).containsExactly("x");
         terminal.answering(() -> "y").output("undo /gone");
         assertThat(values("/gone")).containsExactly("{\"kind\":2,\"b\":1}", "x");
+    }
+
+    @Test
+    void aWatchPrintsWhatWasPutAndDeleted() {
+        long first = put("/w/a", "one");
+        assertThat(terminal.output("put /w/a two")).contains("revision " + (first + 1));
+        assertThat(terminal.output("get /w/a -o raw --rev " + first)).isEqualTo("one");
+
+        terminal.follow(
+                "watch /w/ --prefix --rev " + (first + 1),
+                output -> {
+                    terminal.reading(new byte[] {-1, '\n'}).output("put /w/b");
+                    assertThat(terminal.output("del /w/")).startsWith("Deleted 0 keys");
+                    assertThat(terminal.output("del /w/ --prefix")).startsWith("Deleted 2 keys");
+                    assertEventually(() ->
+                            assertThat(output.get().lines())
+                                    .containsExactly(
+                                            (first + 1) + "  PUT     /w/a  two",
+                                            (first + 2) + "  PUT     /w/b  \\xff\\n",
+                                            (first + 3) + "  DELETE  /w/a",
+                                            (first + 3) + "  DELETE  /w/b"));
+                });
+    }
+
+    @Test
+    void aWatchEndsWithItsPipe() {
+        String line = "watch /pipe --rev " + put("/pipe", "x");
+
+        assertThat(terminal.run(line, new PipedOutputStream()).code()).isEqualTo(141);
     }
 
     @Test
@@ -320,6 +351,11 @@ class KeyCommandsTest {
         "get k --at 999999, future revision",
         "undo k --change 0, neither a change",
         "undo --change 2.0, name one key",
+        "put k, standard input is empty",
+        "del  --prefix, needs --yes",
+        "del k --data-dir none, is not a data directory",
+        "del k --data-dir none --endpoints 127.0.0.1:1, exclude each other",
+        "watch k --rev=-1, --rev",
         "get pods -A, kubeconfig"
     })
     void aMistakeIsNamed(String line, String message) {
@@ -368,5 +404,6 @@ class KeyCommandsTest {
 
         assertThat(terminal.with("HOME", home.toString()).failure("get pods"))
                 .contains("kubeconfig");
+        assertThat(terminal.failure("get /pods")).contains("the key '/pods' did not exist");
     }
 }

@@ -10,6 +10,7 @@ import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Terminal;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +100,13 @@ class KubeconfigChoiceTest {
         var nowhere = new Output(OutputStream.nullOutputStream(), false);
         var terminal =
                 new Terminal(
-                        nowhere, nowhere, Optional.empty(), environment, folder, Clock.systemUTC());
+                        InputStream.nullInputStream(),
+                        nowhere,
+                        nowhere,
+                        Optional.empty(),
+                        environment,
+                        folder,
+                        Clock.systemUTC());
         var line = CommandLine.parse(ClientCommands.ALL.getFirst(), List.of(flags)).check();
         try (var api = new ClusterOptions(line).connect(terminal)) {
             return api.server() + " in " + api.namespace();

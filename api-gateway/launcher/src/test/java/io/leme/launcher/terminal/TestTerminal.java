@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Terminal;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.Reader;
@@ -28,6 +29,7 @@ public final class TestTerminal {
     private Clock clock = Clock.systemUTC();
     private final Map<String, String> environment = new HashMap<>();
     private Optional<BufferedReader> keyboard = Optional.empty();
+    private byte[] input = {};
 
     /// What a command printed.
     record Printed(int code, String out, String err) {}
@@ -39,6 +41,11 @@ public final class TestTerminal {
 
     public TestTerminal with(String variable, Object value) {
         environment.put(variable, value.toString());
+        return this;
+    }
+
+    TestTerminal reading(byte[] bytes) {
+        input = bytes;
         return this;
     }
 
@@ -71,6 +78,7 @@ public final class TestTerminal {
         var err = new ByteArrayOutputStream();
         var terminal =
                 new Terminal(
+                        new ByteArrayInputStream(input),
                         new Output(out, keyboard.isPresent()),
                         new Output(err, false),
                         keyboard,

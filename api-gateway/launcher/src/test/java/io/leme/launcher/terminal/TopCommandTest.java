@@ -259,6 +259,7 @@ class TopCommandTest {
         var err = new ByteArrayOutputStream();
         var terminal =
                 new Terminal(
+                        InputStream.nullInputStream(),
                         new Output(out, false),
                         new Output(err, false),
                         Optional.empty(),

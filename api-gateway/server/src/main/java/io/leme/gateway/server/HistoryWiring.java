@@ -1,21 +1,30 @@
 package io.leme.gateway.server;
 
+import io.leme.client.LemeClient;
 import io.leme.common.top.TrafficMeter;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.history.HistoryGroup;
 import io.leme.gateway.history.HistoryHandler;
 import io.leme.gateway.history.HistorySources;
+import io.leme.gateway.history.store.MetricsReader;
 import io.leme.gateway.history.store.ServedStore;
+import io.leme.gateway.history.store.StatusHandler;
+import io.leme.gateway.history.store.StoreHealth;
 import io.leme.gateway.history.store.StoreResource;
 import io.leme.gateway.history.store.StoreSources;
+import io.leme.gateway.history.store.StoreSurvey;
 import io.leme.gateway.history.store.StoresHandler;
 import io.leme.gateway.http.Handler;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 
-/// Connects the API group `history.leme.io` with the stores.
+/// Connects the API group `history.leme.io` and the path of `leme status` with the stores.
 record HistoryWiring(
         ServerSettings settings,
         ResourceStores stores,
@@ -25,10 +34,26 @@ record HistoryWiring(
     /// `routes`. `stores` is served only with a history or a console, because it would otherwise be
     /// the only resource of a group that kube-apiserver does not have.
     Handler before(Handler routes) {
+        var status = new StatusHandler(this::survey, routes);
         if (settings.storage().history().isOn()) {
-            return withStores(withHistory(routes));
+            return withStores(withHistory(status));
         }
-        return settings.serving().browsers().console() ? withStores(routes) : routes;
+        return settings.serving().browsers().console() ? withStores(status) : status;
+    }
+
+    private List<StoreHealth> survey() {
+        StoreAccess access = settings.store();
+        Function<String, LemeClient> clients =
+                url -> StoreConnection.to(access.at(List.of(url)), context.wallClock()).client();
+        try (var metrics = new MetricsReader(access.authority(), access.identity())) {
+            Map<String, StoreSurvey> surveys = new TreeMap<>();
+            for (List<String> endpoints : stores.clients().keySet()) {
+                surveys.put(name(endpoints), new StoreSurvey(endpoints, clients, metrics));
+            }
+            return surveys.entrySet().stream()
+                    .map(each -> each.getValue().health(each.getKey()))
+                    .toList();
+        }
     }
 
     private Handler withHistory(Handler routes) {

@@ -1,6 +1,7 @@
 package io.leme.common.cli;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The declarations of the commands that are clients of a running gateway or store.
 public final class ClientCommands {
@@ -10,6 +11,7 @@ public final class ClientCommands {
             * --kubeconfig FILE
                 Kubeconfig to use (default: $KUBECONFIG, ~/.kube/config or leme-data/kubeconfig).
             * --context NAME  Kubeconfig context to use.
+            --data-dir DIR  Use the cluster that has this data directory.
             --as USER  User to impersonate.
             --as-group GROUP  Group to impersonate. May be repeated.
             """;
@@ -19,11 +21,12 @@ public final class ClientCommands {
             TIME is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC 3339, the
             output of date), an age (10m, 2h30m, 1d, '10 minutes ago'), a revision, the
             name of a change, now or oldest.
-            With --endpoints, the command works on one KEY of a store instead of objects.
+            With --endpoints or --prefix, without a kubeconfig, or if its operand begins
+            with a slash, the command works on one KEY of a store instead of objects.
             In a key, \\xNN stands for a byte.
             * -n --namespace NAME  Namespace (default: that of the context).
             * -A --all-namespaces  Include all namespaces and cluster-scoped objects.
-            * --prefix  With --endpoints, include all keys that begin with KEY.
+            * --prefix  Include all keys that begin with KEY.
             """
                     + KUBECONFIG
                     + StoreCommands.ENDPOINTS;
@@ -54,13 +57,13 @@ public final class ClientCommands {
     private static final CommandSpec GET =
             new CommandSpec(
                     "get [TYPE[/NAME]...]",
-                    "Show objects or keys as they were at an earlier time",
+                    "Show objects or keys, now or at an earlier time",
                     """
                     $ leme get pods -A --at 14:05
                     $ leme get deploy,pods -l app=web --at 10m -o wide
                     $ leme get configmap/settings --at 1042 -o yaml
                     $ leme get /app/config --at 10m --endpoints 127.0.0.1:2379
-                    * --at TIME = now  Time at which to read.
+                    * --at --rev TIME = now  Time or revision at which to read.
                     * -l --selector LABELS  Label selector, such as app=web,tier!=test.
                     * --field-selector FIELDS  Field selector, such as status.phase=Running.
                     * -o --output table|wide|yaml|json|name|raw = table
@@ -141,7 +144,70 @@ public final class ClientCommands {
                             + KUBECONFIG
                             + StoreCommands.ENDPOINTS);
 
-    public static final List<CommandSpec> ALL = List.of(LOG, GET, DIFF, UNDO, TOP, CONSOLE);
+    private static final CommandSpec STATUS =
+            new CommandSpec(
+                    "status",
+                    "Show the health of a cluster, and how to mend it",
+                    """
+                    Exits with 1 if something needs attention. Needs no quorum, and with the data
+                    directory of 'leme up' no gateway either.
+                    $ leme status
+                    $ leme status --data-dir /var/lib/leme -o json
+                    $ leme status --endpoints 127.0.0.1:2379
+                    * -o --output text|json = text  Output format.
+                    """
+                            + KUBECONFIG
+                            + StoreCommands.ENDPOINTS);
+
+    private static final String KEYS =
+            """
+            The default store is 127.0.0.1:2379. In a key, \\xNN stands for a byte.
+            * --data-dir DIR  Use the store of this 'leme up', which only its gateway may write.
+            """
+                    + StoreCommands.ENDPOINTS;
+
+    private static final CommandSpec PUT =
+            new CommandSpec(
+                    "put KEY [VALUE]",
+                    "Write a key",
+                    """
+                    Without VALUE, the value is read from standard input.
+                    $ leme put /app/mode fast
+                    $ cat config.json | leme put /app/config
+                    """
+                            + KEYS);
+
+    private static final CommandSpec DEL =
+            new CommandSpec(
+                    "del KEY",
+                    "Delete a key, or the keys of a prefix",
+                    """
+                    $ leme del /app/mode
+                    $ leme del /app/ --prefix
+                    * --prefix  Delete all keys that begin with KEY.
+                    * -y --yes  Allow the empty prefix, which deletes all keys.
+                    """
+                            + KEYS);
+
+    private static final CommandSpec WATCH =
+            new CommandSpec(
+                    "watch KEY",
+                    "Print the changes of keys as they happen",
+                    """
+                    $ leme watch /app/ --prefix
+                    $ leme watch /app/mode --rev 2 -o json
+                    * --prefix  Watch all keys that begin with KEY.
+                    * --rev N = 0  First revision to print; 0 is the next one.
+                    * -o --output text|json = text  Output format.
+                    """
+                            + KEYS);
+
+    static final List<CommandSpec> INSPECTING = List.of(LOG, GET, DIFF, UNDO, STATUS, TOP, CONSOLE);
+
+    static final List<CommandSpec> ON_KEYS = List.of(PUT, DEL, WATCH);
+
+    public static final List<CommandSpec> ALL =
+            Stream.of(INSPECTING, ON_KEYS).flatMap(List::stream).toList();
 
     private ClientCommands() {}
 }

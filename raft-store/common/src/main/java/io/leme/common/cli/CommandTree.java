@@ -50,7 +50,7 @@ public final class CommandTree {
                                     GatewayCommands.ENV,
                                     StoreCommands.STORE,
                                     GatewayCommands.GATEWAY)),
-                    new Task("Inspect a cluster and undo changes", ClientCommands.ALL),
+                    new Task("Inspect a cluster and undo changes", ClientCommands.INSPECTING),
                     new Task(
                             "Back up, migrate and measure",
                             List.of(
@@ -58,6 +58,7 @@ public final class CommandTree {
                                     StoreCommands.IMPORT,
                                     StoreCommands.PROMOTE,
                                     BenchCommands.BENCH)),
+                    new Task("Write and watch keys", ClientCommands.ON_KEYS),
                     new Task("Other commands", List.of(COMPLETION, VERSION, HELP)),
                     new Task("In this checkout", CheckoutCommands.ALL));
 
@@ -74,7 +75,9 @@ public final class CommandTree {
     record Task(String title, List<CommandSpec> commands) {
         /// Whether the short help lists only the names of its commands.
         boolean isMinor() {
-            return commands.contains(HELP) || commands.equals(CheckoutCommands.ALL);
+            return commands.contains(HELP)
+                    || commands.equals(ClientCommands.ON_KEYS)
+                    || commands.equals(CheckoutCommands.ALL);
         }
     }
 

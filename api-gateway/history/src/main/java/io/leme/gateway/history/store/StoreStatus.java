@@ -8,6 +8,8 @@ import io.leme.client.maintenance.FollowProgress;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.maintenance.Member;
 import io.leme.client.maintenance.MemberStatus;
+import io.leme.common.net.ConnectionFailure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +25,7 @@ import java.util.function.BiConsumer;
 /// Asks a store for its members and their status, and how far it is behind its source. It asks all
 /// endpoints at once and waits only briefly, because it is most needed when members are down.
 public final class StoreStatus {
-    private static final long PATIENCE_SECONDS = 2;
+    public static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final CompletableFuture<List<Member>> members;
     private final CompletableFuture<FollowProgress> following;
@@ -36,9 +38,14 @@ public final class StoreStatus {
         store.endpoints().forEach(each -> statuses.put(each, briefly(store.statusAsync(each))));
     }
 
+    static <T> CompletableFuture<T> briefly(CompletableFuture<T> call) {
+        return within(PATIENCE, call);
+    }
+
     /// Cancels a call that takes too long for a status.
-    public static <T> CompletableFuture<T> briefly(CompletableFuture<T> call) {
-        CompletableFuture<T> answer = call.copy().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    static <T> CompletableFuture<T> within(Duration patience, CompletableFuture<T> call) {
+        CompletableFuture<T> answer =
+                call.copy().orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS);
         var _ = answer.whenComplete((_, _) -> call.cancel(true));
         return answer;
     }
@@ -69,7 +76,9 @@ public final class StoreStatus {
                                 .thenComparing(MemberStatus::isLeader))
                 .ifPresent(newest -> writeSummary(newest, store));
         ArrayNode list = store.putArray("members");
-        for (Member member : await(members, "the list of members", errors).orElse(List.of())) {
+        // If no endpoint answers, their errors say all.
+        List<String> listErrors = answers.isEmpty() ? new ArrayList<>() : errors;
+        for (Member member : await(members, "the list of members", listErrors).orElse(List.of())) {
             ObjectNode json = list.addObject();
             json.put("id", Long.toHexString(member.id())).put("name", member.name());
             member.clientUrls().forEach(json.putArray("clientURLs")::add);
@@ -117,13 +126,17 @@ public final class StoreStatus {
         try {
             return Optional.of(call.join());
         } catch (CompletionException failed) {
-            errors.add(
-                    of
-                            + ": "
-                            + (failed.getCause() instanceof StoreException refusal
-                                    ? refusal.text()
-                                    : "no answer within " + PATIENCE_SECONDS + " s"));
+            errors.add(describe(of, failed));
             return Optional.empty();
         }
+    }
+
+    /// Names the subject once, which the client's own texts do already.
+    static String describe(String subject, CompletionException failed) {
+        String text =
+                failed.getCause() instanceof StoreException refusal
+                        ? refusal.text()
+                        : ConnectionFailure.describe(failed);
+        return text.contains(subject) ? text : subject + ": " + text;
     }
 }

@@ -2,6 +2,7 @@ package io.leme.launcher.terminal.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.net.ConnectionFailure;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
 import io.leme.launcher.terminal.text.Terminal;
@@ -20,9 +21,10 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLHandshakeException;
@@ -101,6 +103,15 @@ public final class ClusterConnection implements AutoCloseable {
         } while (!token.isEmpty());
     }
 
+    /// Sends one GET with these credentials to any server of the cluster, and takes any status.
+    public CompletableFuture<HttpResponse<String>> probe(
+            String server, ApiPath path, Duration patience, int maxBytes) {
+        return client.sendAsync(
+                        request(server, path, HttpRequest.Builder::GET),
+                        BodyHandlers.limiting(BodyHandlers.ofString(), maxBytes))
+                .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     @Override
     public void close() {
         client.shutdownNow();
@@ -149,31 +160,29 @@ public final class ClusterConnection implements AutoCloseable {
 
     private HttpResponse<byte[]> exchange(ApiPath path, UnaryOperator<HttpRequest.Builder> details)
             throws InterruptedException {
-        HttpRequest request = request(path, details);
+        HttpRequest request = request(server(), path, details);
         try {
             return client.send(request, BodyHandlers.ofByteArray());
-        } catch (ConnectException | HttpConnectTimeoutException _) {
+        } catch (ConnectException | HttpConnectTimeoutException e) {
             throw new TerminalFailure(
-                    "can't connect to " + server(),
+                    "can't connect to " + server() + ": " + ConnectionFailure.describe(e),
                     "Start the server, or choose another with --context or --kubeconfig.");
         } catch (SSLHandshakeException e) {
             throw new TerminalFailure(
-                    "TLS with " + server() + " failed: " + e.getMessage(),
+                    "TLS with " + server() + " failed: " + ConnectionFailure.describe(e),
                     "Check that the kubeconfig's certificates are those of this server.");
         } catch (IOException e) {
             throw new TerminalFailure(
-                    "no answer from "
-                            + server()
-                            + ": "
-                            + Objects.requireNonNullElse(e.getMessage(), e.toString()),
+                    "no answer from " + server() + ": " + ConnectionFailure.describe(e),
                     request.method().equals("GET") ? "" : "The request may have taken effect.");
         }
     }
 
-    private HttpRequest request(ApiPath path, UnaryOperator<HttpRequest.Builder> details) {
+    private HttpRequest request(
+            String server, ApiPath path, UnaryOperator<HttpRequest.Builder> details) {
         try {
             var request =
-                    HttpRequest.newBuilder(URI.create(server() + path.text()))
+                    HttpRequest.newBuilder(URI.create(server + path.text()))
                             .timeout(REQUEST_TIMEOUT);
             headers.forEach((name, values) -> values.forEach(value -> request.header(name, value)));
             String authorization = connection.authorization().value();

@@ -3,6 +3,7 @@ package io.leme.launcher.terminal.api;
 import io.leme.common.cli.CommandLine;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.terminal.text.Terminal;
 import java.io.File;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 
 /// kubectl's flags that select the server and the user.
 public record ClusterOptions(CommandLine line) {
+    private static final String OF_UP = "leme-data/kubeconfig";
+
     /// @throws TerminalFailure if there is no usable kubeconfig
     public ClusterConnection connect(Terminal terminal) {
         try {
@@ -36,8 +39,45 @@ public record ClusterOptions(CommandLine line) {
         }
     }
 
+    /// Whether a flag, a variable or a default file supplies a kubeconfig.
+    public boolean hasKubeconfig(Terminal terminal) {
+        return line.isGiven("--kubeconfig")
+                || namedDirectory(terminal).isPresent()
+                || !terminal.environment().getOrDefault("KUBECONFIG", "").isEmpty()
+                || defaultFile(terminal).isPresent();
+    }
+
+    /// The directory of `--data-dir`.
+    public Optional<UpDataDirectory> namedDirectory(Terminal terminal) {
+        return line.given().contains("--data-dir")
+                ? Optional.of(
+                        new UpDataDirectory(
+                                terminal.directory().resolve(line.text("--data-dir")).normalize()))
+                : Optional.empty();
+    }
+
+    /// The data directory whose own kubeconfig is selected, even if it has not been written yet.
+    /// Empty if the command is to act as another user.
+    public Optional<UpDataDirectory> dataDirectory(Terminal terminal) {
+        if (Stream.of("--context", "--as", "--as-group").anyMatch(line::isGiven)) {
+            return Optional.empty();
+        }
+        List<Path> files =
+                hasKubeconfig(terminal)
+                        ? files(terminal)
+                        : List.of(terminal.directory().resolve(OF_UP));
+        return Optional.ofNullable(files.getFirst().getParent())
+                .map(UpDataDirectory::new)
+                .filter(data -> files.equals(List.of(data.kubeconfig())));
+    }
+
     private List<Path> files(Terminal terminal) {
         Path directory = terminal.directory();
+        Optional<UpDataDirectory> named = namedDirectory(terminal);
+        if (named.isPresent()) {
+            line.exclude("--data-dir", "--kubeconfig");
+            return List.of(named.get().kubeconfig());
+        }
         if (line.isGiven("--kubeconfig")) {
             return List.of(directory.resolve(line.text("--kubeconfig")));
         }
@@ -66,9 +106,7 @@ public record ClusterOptions(CommandLine line) {
     /// The kubeconfig that is used without a flag or a variable.
     public static Optional<Path> defaultFile(Terminal terminal) {
         String home = terminal.environment().getOrDefault("HOME", System.getProperty("user.home"));
-        return Stream.of(
-                        Path.of(home, ".kube", "config"),
-                        terminal.directory().resolve("leme-data/kubeconfig"))
+        return Stream.of(Path.of(home, ".kube", "config"), terminal.directory().resolve(OF_UP))
                 .filter(Files::exists)
                 .findFirst();
     }

@@ -68,7 +68,7 @@ public final class ResourceTypes {
         if (category.isEmpty()) {
             throw new TerminalFailure(
                     "the server doesn't have a resource type " + GoText.quoted(typed),
-                    "'kubectl api-resources' lists the types.");
+                    "'kubectl api-resources' lists the types. For a key, add --endpoints.");
         }
         return List.copyOf(category.values());
     }

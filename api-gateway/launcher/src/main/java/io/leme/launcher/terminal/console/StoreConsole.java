@@ -10,6 +10,7 @@ import io.leme.client.error.StoreException;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.watch.WatchEvent;
 import io.leme.common.cli.CommandLine;
+import io.leme.gateway.history.store.MetricsReader;
 import io.leme.gateway.history.store.RecentReadings;
 import io.leme.gateway.history.store.StoreLoad;
 import io.leme.gateway.history.store.StoreStatus;
@@ -62,11 +63,13 @@ public final class StoreConsole {
     public static void run(CommandLine line, int port, Terminal terminal)
             throws InterruptedException {
         var login = new StoreLogin(line, terminal);
-        try (LemeClient client = new EndpointOptions(line).connect(terminal);
-                var syncs = new SyncHistograms(login.tls())) {
+        var endpoints = new EndpointOptions(line);
+        try (LemeClient client = endpoints.connect(terminal);
+                MetricsReader metrics = endpoints.metrics(terminal)) {
             // Any user may call this, even while a follower imports.
             client.maintenance().members(false);
-            new StoreConsole(client, syncs, login.user(), terminal.clock()).serve(port, terminal);
+            new StoreConsole(client, new SyncHistograms(metrics), login.user(), terminal.clock())
+                    .serve(port, terminal);
         } catch (StoreException failure) {
             throw new TerminalFailure(failure.text());
         } catch (IOException | GeneralSecurityException failure) {

@@ -2,16 +2,11 @@ package io.leme.launcher.terminal.console;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.pem.PemFile;
-import io.leme.common.tls.Identity;
 import io.leme.common.x509.ParsedCertificate;
 import io.leme.launcher.terminal.text.Terminal;
-import io.leme.machinery.pki.ClientTls;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 
 /// What the console needs of the flags of a connection, once a client has accepted them.
 record StoreLogin(CommandLine line, Terminal terminal) {
@@ -24,21 +19,6 @@ record StoreLogin(CommandLine line, Terminal terminal) {
         return value("--cert").isPresent()
                 ? ParsedCertificate.subjectOf(file("--cert").certificates().getFirst()).commonName()
                 : "";
-    }
-
-    /// Empty without files for TLS.
-    Optional<SSLContext> tls() throws IOException, GeneralSecurityException {
-        List<X509Certificate> trusted =
-                value("--cacert").isPresent() ? file("--cacert").certificates() : List.of();
-        Optional<Identity> own =
-                value("--cert").isPresent()
-                        ? Optional.of(
-                                new Identity(
-                                        file("--cert").certificates(), file("--key").privateKey()))
-                        : Optional.empty();
-        return trusted.isEmpty() && own.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ClientTls.trusting(trusted, own));
     }
 
     private PemFile file(String flag) throws IOException {

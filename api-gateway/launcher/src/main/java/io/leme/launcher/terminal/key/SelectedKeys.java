@@ -36,6 +36,11 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
         return client.history().locate(Locator.newest());
     }
 
+    /// The newest revision, from a read that etcd serves too.
+    public long revision() {
+        return client.kv().range(range, RangeOptions.standard().withLimit(1)).revision();
+    }
+
     /// @param moment `now`, `oldest`, a revision, or a time in RFC 3339
     /// @return empty if it is compacted, or before the first revision that has a time
     public Optional<Moment> locate(String moment) {

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -16,6 +17,7 @@ import java.util.Optional;
 /// @param directory the working directory
 /// @param clock has the local zone
 public record Terminal(
+        InputStream in,
         Output out,
         Output err,
         Optional<BufferedReader> keyboard,
@@ -33,6 +35,7 @@ public record Terminal(
                         && environment.getOrDefault("NO_COLOR", "").isEmpty()
                         && !environment.getOrDefault("TERM", "").equals("dumb");
         return new Terminal(
+                System.in,
                 new Output(new FileOutputStream(FileDescriptor.out), coloured),
                 new Output(new FileOutputStream(FileDescriptor.err), false),
                 console.map(each -> new BufferedReader(each.reader())),

@@ -2,20 +2,30 @@ package io.leme.launcher.terminal.top;
 
 import io.leme.client.LemeClient;
 import io.leme.client.LemeClientBuilder;
+import io.leme.client.config.Endpoint;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.TlsMaterial;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
+import io.leme.gateway.history.store.MetricsReader;
 import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.api.UpAddresses;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// etcdctl's flags that select the store and the user. Each overrides its variable `ETCDCTL_NAME`.
-public record EndpointOptions(CommandLine line) {
+///
+/// @param up a data directory that takes the place of the flags and variables
+public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
+    /// Where `leme store` listens by default, and etcdctl looks.
+    private static final String DEFAULT_ENDPOINT = "127.0.0.1:2379";
+
     /// As etcdctl's `--command-timeout`.
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
@@ -23,6 +33,15 @@ public record EndpointOptions(CommandLine line) {
             List.of("--kubeconfig", "--context", "--as", "--as-group");
     private static final List<String> OF_STORE =
             List.of("--endpoints", "--cacert", "--cert", "--key", "--user", "--password");
+
+    public EndpointOptions(CommandLine line) {
+        this(line, Optional.empty());
+    }
+
+    /// Whether the command line has a flag that needs a gateway.
+    public boolean needsGateway(List<String> gatewayFlags) {
+        return firstGiven(OF_GATEWAY, gatewayFlags).isPresent();
+    }
 
     /// Whether a command is meant for a store rather than a gateway. Flags prevail over variables,
     /// and `KUBECONFIG` over `ETCDCTL_ENDPOINTS`: `leme env` sets both.
@@ -36,11 +55,14 @@ public record EndpointOptions(CommandLine line) {
         Optional<String> ofStore = firstGiven(OF_STORE, storeFlags);
         if (ofStore.isEmpty()) {
             return ofGateway.isEmpty()
+                    && !line.isGiven("--data-dir")
                     && terminal.environment().getOrDefault("KUBECONFIG", "").isEmpty()
                     && namesStore(terminal);
         }
         ofGateway.ifPresent(flag -> line.exclude(flag, ofStore.get()));
-        if (!namesStore(terminal)) {
+        firstGiven(OF_STORE, List.of()).ifPresent(flag -> line.exclude("--data-dir", flag));
+        // Credentials go only to a store that was named.
+        if (isGiven() && !namesStore(terminal)) {
             throw new UsageException(ofStore.get() + " needs the URL of a member in --endpoints");
         }
         return true;
@@ -68,6 +90,29 @@ public record EndpointOptions(CommandLine line) {
     }
 
     public LemeClient connect(Terminal terminal, Duration requestTimeout) {
+        return clients(terminal, requestTimeout).apply(urls(terminal));
+    }
+
+    public List<String> urls(Terminal terminal) {
+        List<String> urls =
+                List.of(value("--endpoints", terminal).orElse(DEFAULT_ENDPOINT).split(",", -1));
+        try {
+            return urls.stream().map(each -> Endpoint.parse(each).toString()).toList();
+        } catch (IllegalArgumentException invalid) {
+            throw new TerminalFailure("--endpoints: " + invalid.getMessage());
+        }
+    }
+
+    public MetricsReader metrics(Terminal terminal) {
+        try {
+            return new MetricsReader(file("--cacert", terminal), identity(terminal));
+        } catch (IllegalArgumentException unusable) {
+            throw new TerminalFailure(String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    /// Opens clients of any URLs, on any thread. A password is asked for only once.
+    public Function<List<String>, LemeClient> clients(Terminal terminal, Duration requestTimeout) {
         // Each member scans its own space, and has the revisions that it has reported, so
         // the same one is asked each time.
         LemeClientBuilder builder =
@@ -75,31 +120,37 @@ public record EndpointOptions(CommandLine line) {
                         .policy(EndpointPolicy.STICKY)
                         .requestTimeout(requestTimeout)
                         .userAgent("leme-" + line.command().name());
-        try {
-            builder.endpoints(value("--endpoints", terminal).orElseThrow().split(",", -1));
-        } catch (IllegalArgumentException invalid) {
-            throw new TerminalFailure("--endpoints: " + invalid.getMessage());
-        }
         tls(terminal).ifPresent(builder::tls);
         value("--user", terminal).ifPresent(name -> logIn(builder, name, terminal));
-        try {
-            return builder.build();
-        } catch (IllegalArgumentException unusable) {
-            throw new TerminalFailure("--cacert, --cert or --key: " + unusable.getMessage());
-        }
+        return urls -> {
+            try {
+                synchronized (builder) {
+                    return builder.endpoints(urls.toArray(String[]::new)).build();
+                }
+            } catch (IllegalArgumentException unusable) {
+                throw new TerminalFailure("--cacert, --cert or --key: " + unusable.getMessage());
+            }
+        };
     }
 
     private Optional<TlsMaterial> tls(Terminal terminal) {
-        Optional<Path> trusted = value("--cacert", terminal).map(terminal.directory()::resolve);
-        Optional<Path> chain = value("--cert", terminal).map(terminal.directory()::resolve);
-        Optional<Path> secret = value("--key", terminal).map(terminal.directory()::resolve);
+        Optional<Path> trusted = file("--cacert", terminal);
+        return identity(terminal)
+                .map(own -> new TlsMaterial(trusted.orElse(null), own.certificate(), own.key()))
+                .or(() -> trusted.map(TlsMaterial::trusting));
+    }
+
+    private Optional<IdentityFiles> identity(Terminal terminal) {
+        Optional<Path> chain = file("--cert", terminal);
+        Optional<Path> secret = file("--key", terminal);
         if (chain.isPresent() != secret.isPresent()) {
             throw new TerminalFailure("--cert and --key need each other");
         }
-        return trusted.or(() -> chain)
-                .map(_ ->
-                        new TlsMaterial(
-                                trusted.orElse(null), chain.orElse(null), secret.orElse(null)));
+        return chain.map(certificate -> new IdentityFiles(certificate, secret.orElseThrow()));
+    }
+
+    private Optional<Path> file(String flag, Terminal terminal) {
+        return value(flag, terminal).map(terminal.directory()::resolve);
     }
 
     /// With `--password`, a colon belongs to the name, as in etcdctl.
@@ -125,6 +176,8 @@ public record EndpointOptions(CommandLine line) {
     }
 
     private Optional<String> value(String flag, Terminal terminal) {
-        return line.orVariable(flag, "ETCDCTL_", terminal.environment());
+        return up.isPresent()
+                ? Optional.ofNullable(up.get().storeFlags().get(flag))
+                : line.orVariable(flag, "ETCDCTL_", terminal.environment());
     }
 }

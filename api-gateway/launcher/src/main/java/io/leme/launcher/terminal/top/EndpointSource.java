@@ -32,7 +32,7 @@ public record EndpointSource(LemeClient client, TopRequestOptions options) imple
             throw failure.code() == ErrorCode.UNIMPLEMENTED
                     ? new TerminalFailure(
                             title() + " has no load statistics: it is etcd, or an older release")
-                    : new TerminalFailure(String.valueOf(failure.getMessage()));
+                    : new TerminalFailure(failure.text());
         }
     }
 

@@ -4,7 +4,7 @@ import io.leme.launcher.terminal.text.Printable;
 import java.util.Locale;
 
 /// Fits figures and names into columns.
-final class TopCells {
+public final class TopCells {
     private static final String UNITS = "kMGTPE";
     private static final String GAP = "..";
 
@@ -14,7 +14,7 @@ final class TopCells {
     private TopCells() {}
 
     /// At most four characters, with decimal units: `0.4`, `12`, `3.4k`, `120M`. Zero is a dash.
-    static String figure(double value, boolean whole) {
+    public static String figure(double value, boolean whole) {
         if (value == 0) {
             return "-";
         }

@@ -1,0 +1,43 @@
+package io.leme.gateway.history.store;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The text of a server's `/metrics`; empty if it could not be read.
+public record MetricsPage(String text) {
+    public static final MetricsPage NONE = new MetricsPage("");
+    public static final int MAX_BYTES = 32 << 20;
+
+    private static final String NUMBER = "(\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)";
+
+    /// The value of a series without labels; 0 if it is absent or infinite.
+    double value(String name) {
+        Matcher sample = Pattern.compile("\n" + name + " " + NUMBER).matcher(text);
+        return sample.find() ? Double.parseDouble(sample.group(1)) : 0;
+    }
+
+    boolean has(String name) {
+        return text.contains("\n" + name + " ");
+    }
+
+    /// The values of the series that have one label, by that label, in the order of the page.
+    public Map<String, Double> byLabel(String name) {
+        Map<String, Double> values = new LinkedHashMap<>();
+        Pattern.compile("\n" + name + "\\{\\w+=\"(.*)\",?} " + NUMBER)
+                .matcher(text)
+                .results()
+                .forEach(each -> values.put(each.group(1), Double.valueOf(each.group(2))));
+        return values;
+    }
+
+    /// The server's certificate that expires first.
+    public StoreHealth.@Nullable Expiry firstExpiry() {
+        return byLabel("leme_certificate_expiry_timestamp_seconds").entrySet().stream()
+                .min(Map.Entry.comparingByValue())
+                .map(first -> new StoreHealth.Expiry(first.getKey(), first.getValue().longValue()))
+                .orElse(null);
+    }
+}

@@ -1,0 +1,102 @@
+package io.leme.gateway.history.store;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// What the members of a store say about themselves. Its JSON is served at [StatusHandler#PATH] and
+/// printed by `leme status`, so components may be added but not renamed.
+///
+/// @param members by name; empty if no endpoint has listed them
+/// @param hasLeader whether a member that answers knows a leader of the latest term
+/// @param follow null unless the store follows another one
+/// @param errors of endpoints, where no member's error tells the same
+public record StoreHealth(
+        String name,
+        List<MemberHealth> members,
+        boolean hasLeader,
+        long revision,
+        List<RaisedAlarm> alarms,
+        @Nullable SourceLag follow,
+        List<String> errors) {
+    public StoreHealth {
+        members = List.copyOf(members);
+        alarms = List.copyOf(alarms);
+        errors = List.copyOf(errors);
+    }
+
+    public enum RaftRole {
+        LEADER,
+        FOLLOWER,
+        LEARNER;
+
+        @JsonValue
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// @param id in hexadecimal
+    /// @param name the ID until the member has started once
+    /// @param status null if it does not answer
+    /// @param error why it does not answer, or is sick; else empty
+    public record MemberHealth(
+            String id,
+            String name,
+            RaftRole role,
+            String url,
+            @Nullable MemberFigures status,
+            String error) {
+        public boolean votes() {
+            return role != RaftRole.LEARNER;
+        }
+    }
+
+    /// @param lagEntries how many fewer it has applied than the most advanced member
+    /// @param disk null if its metrics could not be read, as are the following
+    public record MemberFigures(
+            boolean hasLeader,
+            long lagEntries,
+            long sizeBytes,
+            @Nullable DiskFigures disk,
+            @Nullable ArchiveFigures archive,
+            @Nullable Expiry certificate) {}
+
+    /// @param limitBytes the size that the quota and the free space allow; 0 if unknown
+    /// @param syncSeconds the mean time of a sync of the log since the member's start
+    public record DiskFigures(long limitBytes, double syncSeconds) {}
+
+    /// @param completeEpochSeconds the last moment that can be restored; 0 for none
+    public record ArchiveFigures(
+            long completeEpochSeconds, double lagSeconds, boolean restorable) {}
+
+    public record Expiry(String file, long epochSeconds) {}
+
+    /// @param kind `NOSPACE` or `CORRUPT`
+    /// @param member its ID
+    public record RaisedAlarm(String kind, String member) {}
+
+    /// @param problem empty while the store makes progress
+    public record SourceLag(List<String> source, double lagSeconds, String problem) {}
+
+    public long voters() {
+        return members.stream().filter(MemberHealth::votes).count();
+    }
+
+    public long quorum() {
+        return voters() / 2 + 1;
+    }
+
+    /// How many more voters may fail. Only those count that answer, have a leader and are not sick.
+    @JsonProperty
+    public long survives() {
+        long sound =
+                members.stream()
+                        .filter(each -> each.votes() && each.error().isEmpty())
+                        .filter(each -> each.status() != null && each.status().hasLeader())
+                        .count();
+        return Math.max(0, sound - quorum());
+    }
+}

@@ -1,0 +1,71 @@
+package io.leme.launcher.terminal.status;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.leme.gateway.history.store.StoreHealth;
+import io.leme.gateway.history.store.StoreHealth.Expiry;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The result of `leme status`, and the form of its JSON.
+record StatusReport(
+        List<StoreHealth> stores, List<GatewayHealth> gateways, List<Trouble> problems) {
+    enum GatewayState {
+        READY,
+        UNREADY,
+        UNREACHABLE;
+
+        @JsonValue
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /// @param machine the name of its member; empty if it has none
+    /// @param selected whether it is the one that the kubeconfig names
+    /// @param error why it is not ready
+    record GatewayHealth(
+            String url,
+            String machine,
+            boolean selected,
+            GatewayState state,
+            String error,
+            @Nullable Expiry certificate) {}
+
+    record Trouble(String problem, String remedy) {}
+
+    /// @param server the name of a member, or the URL of a gateway
+    record FirstExpiry(String server, String file, long epochSeconds) {
+        Instant time() {
+            return Instant.ofEpochSecond(epochSeconds);
+        }
+    }
+
+    /// The first to expire among those of all servers.
+    @JsonProperty
+    @Nullable FirstExpiry certificate() {
+        Stream<FirstExpiry> ofMembers =
+                stores.stream()
+                        .flatMap(store -> store.members().stream())
+                        .flatMap(each ->
+                                held(
+                                        each.name(),
+                                        each.status() == null
+                                                ? null
+                                                : each.status().certificate()));
+        return Stream.concat(
+                        ofMembers,
+                        gateways.stream().flatMap(each -> held(each.url(), each.certificate())))
+                .min(Comparator.comparingLong(FirstExpiry::epochSeconds))
+                .orElse(null);
+    }
+
+    private static Stream<FirstExpiry> held(String server, @Nullable Expiry expiry) {
+        return Stream.ofNullable(expiry)
+                .map(each -> new FirstExpiry(server, each.file(), each.epochSeconds()));
+    }
+}
