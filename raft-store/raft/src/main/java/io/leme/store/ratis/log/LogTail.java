@@ -23,6 +23,9 @@ public final class LogTail {
     private static final Logger LOG = LoggerFactory.getLogger(LogTail.class);
     private static final int HEADER_BYTES = 8;
 
+    /// Room for the entry that exceeds the limit of a read, which would be read onto the heap.
+    private static final int SPARE_BYTES = 256 << 10;
+
     /// About what an entry takes on the heap besides its bytes.
     private static final int ENTRY_OVERHEAD_BYTES = 128;
 
@@ -69,8 +72,8 @@ public final class LogTail {
     /// Returns the number of visited records.
     private int visit(long first, long last, int maxBytes, RecordVisitor visitor)
             throws IOException {
-        buffer =
-                buffer.capacity() < maxBytes ? ByteBuffer.allocateDirect(maxBytes) : buffer.clear();
+        int needed = maxBytes + SPARE_BYTES;
+        buffer = buffer.capacity() < needed ? ByteBuffer.allocateDirect(needed) : buffer.clear();
         long index = first;
         long room = maxBytes;
         for (int misses = 0; misses < ATTEMPTS && room > 0 && index <= last; ) {
