@@ -39,21 +39,34 @@ public final class AtomicFiles {
     /// Writes a file for its owner only (mode 0600): to a temporary file, which is synced and
     /// renamed.
     public static void writeSecret(Path file, String content) {
+        writeSecret(file, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static void writeSecret(Path file, byte[] content) {
         write(file, content, "rw-------");
     }
 
     /// Writes a file that others may read (mode 0644), in the same way.
     public static void writePublic(Path file, String content) {
-        write(file, content, "rw-r--r--");
+        write(file, content.getBytes(StandardCharsets.UTF_8), "rw-r--r--");
     }
 
-    private static void write(Path file, String content, String mode) {
+    /// Makes the files that were written or deleted in a directory survive a power failure.
+    public static void syncFolder(Path folder) {
+        try (var channel = FileChannel.open(folder)) {
+            channel.force(true);
+        } catch (IOException e) {
+            throw new UncheckedIOException(folder + " can't be written", e);
+        }
+    }
+
+    private static void write(Path file, byte[] content, String mode) {
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         try {
             Files.deleteIfExists(temporary);
             var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             try (var channel = FileChannel.open(temporary, options, permissions(mode))) {
-                var bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.UTF_8));
+                var bytes = ByteBuffer.wrap(content);
                 while (bytes.hasRemaining()) {
                     channel.write(bytes);
                 }

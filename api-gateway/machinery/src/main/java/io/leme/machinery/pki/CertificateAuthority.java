@@ -5,7 +5,9 @@ import io.leme.common.tls.Identity;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
@@ -38,25 +41,49 @@ public final class CertificateAuthority {
     /// Creates a self-signed authority with the given name.
     static CertificateAuthority create(String name, Instant now, SecureRandom random) {
         X500Name subject = new X500NameBuilder().addRDN(BCStyle.CN, name).build();
-        Instant start = now.minus(BACKDATED);
-        Instant end = now.plus(AUTHORITY_VALIDITY);
         try {
             KeyPair keys = CertificateBuilder.newKeys("EC", random);
-            byte[] key = keys.getPublic().getEncoded();
-            var keyId = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(keys.getPublic());
             var certificate =
-                    new CertificateBuilder(subject, subject, key, start, end, random)
-                            .authority(true)
-                            .keyUsage(
-                                    KeyUsage.keyCertSign
-                                            | KeyUsage.cRLSign
-                                            | KeyUsage.digitalSignature)
-                            .extension(Extension.subjectKeyIdentifier, false, keyId)
+                    ofAuthority(subject, subject, keys.getPublic(), now, random)
                             .sign(keys.getPrivate());
             return new CertificateAuthority(new Identity(certificate, keys.getPrivate()), random);
         } catch (IOException | GeneralSecurityException e) {
             throw new PkiException("can't create the CA certificate", e);
         }
+    }
+
+    /// Certifies another CA, so that whoever trusts only this one accepts its certificates too.
+    X509Certificate crossSign(X509Certificate other, Instant now) {
+        try {
+            var keyId =
+                    new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(self.certificate());
+            return ofAuthority(
+                            name(self.certificate()),
+                            name(other),
+                            other.getPublicKey(),
+                            now,
+                            random)
+                    .extension(Extension.authorityKeyIdentifier, false, keyId)
+                    .sign(self.key());
+        } catch (IOException | GeneralSecurityException e) {
+            throw new PkiException("can't cross-sign the CA certificate", e);
+        }
+    }
+
+    private static CertificateBuilder ofAuthority(
+            X500Name issuer, X500Name subject, PublicKey key, Instant now, SecureRandom random)
+            throws IOException, GeneralSecurityException {
+        Instant start = now.minus(BACKDATED);
+        Instant end = now.plus(AUTHORITY_VALIDITY);
+        var keyId = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key);
+        return new CertificateBuilder(issuer, subject, key.getEncoded(), start, end, random)
+                .authority(true)
+                .keyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign | KeyUsage.digitalSignature)
+                .extension(Extension.subjectKeyIdentifier, false, keyId);
+    }
+
+    private static X500Name name(X509Certificate certificate) {
+        return X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     }
 
     /// The authority's own certificate and key.
@@ -66,15 +93,22 @@ public final class CertificateAuthority {
 
     /// Issues a certificate for a new key.
     public Identity issue(CertificateProfile profile, Instant now) {
-        X500Name issuer =
-                X500Name.getInstance(self.certificate().getSubjectX500Principal().getEncoded());
+        return issue(profile, now, IDENTITY_VALIDITY);
+    }
+
+    Identity issue(CertificateProfile profile, Instant now, Duration validity) {
+        X500Name issuer = name(self.certificate());
         Instant start = now.minus(BACKDATED);
-        Instant end = now.plus(IDENTITY_VALIDITY);
+        Instant end = now.plus(validity);
         try {
             KeyPair keys = CertificateBuilder.newKeys(profile.keyKind().name(), random);
             byte[] key = keys.getPublic().getEncoded();
+            // Without the CA's serial number, by which OpenSSL would reject its cross-signed twin.
             var keyId =
-                    new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(self.certificate());
+                    new AuthorityKeyIdentifier(
+                            new JcaX509ExtensionUtils()
+                                    .createAuthorityKeyIdentifier(self.certificate())
+                                    .getKeyIdentifierOctets());
             var certificate =
                     new CertificateBuilder(issuer, subject(profile), key, start, end, random)
                             .authority(false)

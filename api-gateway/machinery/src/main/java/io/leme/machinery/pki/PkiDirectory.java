@@ -1,6 +1,7 @@
 package io.leme.machinery.pki;
 
 import io.leme.common.tls.Identity;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -9,8 +10,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,17 +32,24 @@ public final class PkiDirectory {
     /// Remaining validity at which an identity is renewed.
     static final Duration RENEWED_BEFORE_END = Duration.ofDays(30);
 
+    private static final String NEW_AUTHORITY =
+            "For a new CA, which no client trusts yet, move only ca.crt and ca.key away: other"
+                    + " files there, such as encryption.yaml, can't be replaced";
+
     private static final Logger LOG = LoggerFactory.getLogger(PkiDirectory.class);
 
     private final Path folder;
     private final InstantSource clock;
-    private final CertificateAuthority authority;
+    private final SecureRandom random;
     private final Map<String, CertificateProfile> requested = new ConcurrentHashMap<>();
 
-    private PkiDirectory(Path folder, InstantSource clock, CertificateAuthority authority) {
+    private volatile CertificateAuthority authority;
+
+    private PkiDirectory(Path folder, InstantSource clock, SecureRandom random) {
         this.folder = folder;
         this.clock = clock;
-        this.authority = authority;
+        this.random = random;
+        this.authority = authority(folder, clock.instant(), random);
     }
 
     /// Opens the directory; creates it and its authority if they don't exist.
@@ -48,7 +57,7 @@ public final class PkiDirectory {
     /// @throws PkiException if the existing authority is incomplete or has expired
     public static PkiDirectory open(Path folder, InstantSource clock, SecureRandom random) {
         AtomicFiles.createFolder(folder);
-        return new PkiDirectory(folder, clock, authority(folder, clock.instant(), random));
+        return new PkiDirectory(folder, clock, random);
     }
 
     /// The file of the CA certificate.
@@ -67,7 +76,7 @@ public final class PkiDirectory {
 
     /// Returns the identity with this name; issues a new one if it does not exist or is no longer
     /// valid.
-    public IdentityFiles identity(String name, CertificateProfile profile) {
+    public synchronized IdentityFiles identity(String name, CertificateProfile profile) {
         requested.put(name, profile);
         IdentityFiles files = files(name);
         Optional<String> fault = fault(files, profile);
@@ -78,8 +87,19 @@ public final class PkiDirectory {
         if (Files.exists(files.certificate())) {
             LOG.info("Renewing {}: {}", files.certificate(), fault.get());
         }
-        write(files, authority.issue(profile, clock.instant()));
+        Identity issued = authority.issue(profile, clock.instant());
+        List<X509Certificate> chain = new ArrayList<>(issued.chain());
+        Path crossSigned = folder.resolve("ca" + ClusterKeys.CROSS_SIGNED);
+        if (Files.exists(crossSigned)) {
+            chain.addAll(PemFiles.certificates(crossSigned));
+        }
+        write(files, new Identity(chain, issued.key()));
         return files;
+    }
+
+    /// Issues an identity that is neither stored nor renewed.
+    public Identity issue(CertificateProfile profile, Duration validity) {
+        return authority.issue(profile, clock.instant(), validity);
     }
 
     /// Like [#identity], for a certificate that only carries a public key. It is never renewed,
@@ -101,8 +121,14 @@ public final class PkiDirectory {
         return new IdentityFiles(folder.resolve(name + ".crt"), folder.resolve(name + ".key"));
     }
 
-    /// Renews all requested identities that expire soon. Their users have to read the files again.
-    public void renew() {
+    /// Renews all requested identities that expire soon, or whose CA was replaced. Their users have
+    /// to read the files again.
+    public synchronized void renew() {
+        try {
+            authority = new CertificateAuthority(authorityFiles().readPair(), random);
+        } catch (PkiException unusable) {
+            LOG.warn("The previous CA stays in use: {}", unusable.getMessage());
+        }
         requested.forEach(this::identity);
     }
 
@@ -141,33 +167,32 @@ public final class PkiDirectory {
         }
         if (!Files.exists(files.key())) {
             throw new PkiException(
-                    """
-                    %s is there without %s: put the key back, or remove %s to start with a new \
-                    authority\
-                    """
-                            .formatted(files.certificate(), files.key(), folder));
+                    "%s is there without %s: put the key back. %s"
+                            .formatted(files.certificate(), files.key(), NEW_AUTHORITY));
         }
 
         Identity self = files.readPair();
         Instant end = self.certificate().getNotAfter().toInstant();
         if (end.isBefore(now)) {
             throw new PkiException(
-                    "%s expired on %s: remove %s to start with a new authority"
-                            .formatted(files.certificate(), end, folder));
+                    "%s expired on %s: check the clock. %s"
+                            .formatted(files.certificate(), end, NEW_AUTHORITY));
         }
         return new CertificateAuthority(self, random);
     }
 
     private static void write(IdentityFiles files, Identity identity) {
         AtomicFiles.writeSecret(files.key(), PemFiles.keyText(identity));
-        AtomicFiles.writePublic(files.certificate(), PemFiles.text(identity.certificate()));
+        AtomicFiles.writePublic(
+                files.certificate(),
+                identity.chain().stream().map(PemFiles::text).collect(Collectors.joining()));
     }
 
     private static boolean matches(X509Certificate certificate, CertificateProfile profile)
             throws CertificateException {
         CertificateSubject subject = CertificateSubject.of(certificate);
         return certificate.getPublicKey().getAlgorithm().equals(profile.keyKind().name())
-                && names(certificate).equals(new HashSet<>(profile.hosts()))
+                && names(certificate).equals(canonical(profile.hosts().stream()))
                 && subject.commonName().equals(profile.commonName())
                 && Set.copyOf(subject.organizations()).equals(Set.copyOf(profile.organizations()));
     }
@@ -177,13 +202,13 @@ public final class PkiDirectory {
         if (names == null) {
             return Set.of();
         }
-        return names.stream()
-                .map(each -> canonical(String.valueOf(each.get(1))))
-                .collect(Collectors.toSet());
+        return canonical(names.stream().map(each -> String.valueOf(each.get(1))));
     }
 
-    /// The JDK writes the IPv6 loopback address in full, but profiles use its short form.
-    private static String canonical(String host) {
-        return host.equals("0:0:0:0:0:0:0:1") ? "::1" : host;
+    /// An IPv6 address has several spellings.
+    private static Set<String> canonical(Stream<String> hosts) {
+        return hosts.map(host ->
+                        host.contains(":") ? InetAddress.ofLiteral(host).getHostAddress() : host)
+                .collect(Collectors.toSet());
     }
 }

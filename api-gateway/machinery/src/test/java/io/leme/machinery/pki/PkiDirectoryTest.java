@@ -125,7 +125,8 @@ class PkiDirectoryTest {
         assertThatThrownBy(() -> open(START))
                 .isInstanceOf(PkiException.class)
                 .hasMessageContaining("ca.crt is there without")
-                .hasMessageContaining("put the key back");
+                .hasMessageContaining("put the key back")
+                .hasMessageContaining("move only ca.crt and ca.key away");
     }
 
     @Test

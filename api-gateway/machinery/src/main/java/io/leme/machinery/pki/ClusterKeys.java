@@ -1,0 +1,162 @@
+package io.leme.machinery.pki;
+
+import io.leme.common.tls.Identity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The signing keys that all machines of a cluster share: three CAs and the key of service account
+/// tokens. They are replaced in three steps, so that machines which are one step apart still accept
+/// each other: trust the new keys, sign with them, and stop trusting the old ones.
+///
+/// The first certificate in a file is the one that signs. The old CA cross-signs the new one, so
+/// that clients which have read only the old one can verify servers until the next replacement.
+///
+/// @param generation the number of steps so far
+/// @param files PEM texts by their paths in the directory of keys
+public record ClusterKeys(long generation, Map<String, String> files) {
+    static final String CROSS_SIGNED = ".cross.crt";
+    private static final String NEXT_KEY = ".next.key";
+    private static final String KEY = ".key";
+    private static final String CERTIFICATES = ".crt";
+    private static final String GENERATION = "generation";
+    private static final List<String> PAIRS =
+            List.of("ca", "signer/ca", "front-proxy/ca", "service-accounts");
+
+    /// In the order in which they are written.
+    private static final List<String> SUFFIXES = List.of(CROSS_SIGNED, KEY, CERTIFICATES, NEXT_KEY);
+
+    /// How far a replacement has come.
+    public enum Phase {
+        NO_REPLACEMENT,
+        OLD_KEYS_SIGN,
+        NEW_KEYS_SIGN
+    }
+
+    public ClusterKeys {
+        files = Map.copyOf(files);
+    }
+
+    /// @throws PkiException if a key or its certificate is missing or damaged
+    public static ClusterKeys read(Path folder) throws IOException {
+        Map<String, String> files = new HashMap<>();
+        for (String pair : PAIRS) {
+            var _ =
+                    new IdentityFiles(
+                                    folder.resolve(pair + CERTIFICATES), folder.resolve(pair + KEY))
+                            .readPair();
+            for (String suffix : SUFFIXES) {
+                if (Files.exists(folder.resolve(pair + suffix))) {
+                    files.put(pair + suffix, Files.readString(folder.resolve(pair + suffix)));
+                }
+            }
+        }
+        Path counter = folder.resolve(GENERATION);
+        try {
+            return new ClusterKeys(
+                    Files.exists(counter) ? Long.parseLong(Files.readString(counter).strip()) : 0,
+                    files);
+        } catch (NumberFormatException damaged) {
+            throw new PkiException(counter + " is not a number", damaged);
+        }
+    }
+
+    /// Replaces one file after the other, so the caller has to repeat it after a crash.
+    public void writeTo(Path folder) throws IOException {
+        for (String pair : PAIRS) {
+            Path parent = folder.resolve(pair).resolveSibling("");
+            AtomicFiles.createFolder(parent);
+            for (String suffix : SUFFIXES) {
+                Path file = folder.resolve(pair + suffix);
+                String text = files.get(pair + suffix);
+                if (text == null) {
+                    Files.deleteIfExists(file);
+                } else if (suffix.endsWith(KEY)) {
+                    AtomicFiles.writeSecret(file, text);
+                } else {
+                    AtomicFiles.writePublic(file, text);
+                }
+            }
+            AtomicFiles.syncFolder(parent);
+        }
+        AtomicFiles.writePublic(folder.resolve(GENERATION), generation + "\n");
+        AtomicFiles.syncFolder(folder);
+    }
+
+    public Phase phase() {
+        if (files.containsKey("ca" + NEXT_KEY)) {
+            return Phase.OLD_KEYS_SIGN;
+        }
+        boolean trustsOld = files.containsKey("ca" + CROSS_SIGNED) && certificates("ca").size() > 1;
+        return trustsOld ? Phase.NEW_KEYS_SIGN : Phase.NO_REPLACEMENT;
+    }
+
+    /// The keys after the next step of a replacement.
+    public ClusterKeys next(Instant now, SecureRandom random) {
+        Map<String, String> next = new HashMap<>(files);
+        for (String pair : PAIRS) {
+            next.remove(pair + NEXT_KEY);
+            step(pair, now, random).forEach((suffix, text) -> next.put(pair + suffix, text));
+        }
+        return new ClusterKeys(generation + 1, next);
+    }
+
+    /// The files that change, by suffix.
+    private Map<String, String> step(String pair, Instant now, SecureRandom random) {
+        List<X509Certificate> trusted = certificates(pair);
+        return switch (phase()) {
+            case NO_REPLACEMENT -> {
+                // A name of its own, because some clients look up an issuer by name alone.
+                String name = "leme-ca-%08x".formatted(random.nextInt());
+                Identity created = CertificateAuthority.create(name, now, random).self();
+                yield Map.of(
+                        CERTIFICATES,
+                        text(trusted) + text(created.chain()),
+                        NEXT_KEY,
+                        PemFiles.keyText(created));
+            }
+            case OLD_KEYS_SIGN -> {
+                var old =
+                        new Identity(
+                                trusted.getFirst(), PemFiles.privateKey(pair, file(pair + KEY)));
+                var crossSigned =
+                        new CertificateAuthority(old, random).crossSign(trusted.getLast(), now);
+                yield Map.of(
+                        KEY,
+                        file(pair + NEXT_KEY),
+                        CERTIFICATES,
+                        text(trusted.reversed()),
+                        CROSS_SIGNED,
+                        PemFiles.text(crossSigned));
+            }
+            case NEW_KEYS_SIGN -> Map.of(CERTIFICATES, PemFiles.text(trusted.getFirst()));
+        };
+    }
+
+    private List<X509Certificate> certificates(String pair) {
+        return PemFiles.certificates(pair, file(pair + CERTIFICATES));
+    }
+
+    private String file(String name) {
+        return Optional.ofNullable(files.get(name))
+                .orElseThrow(() -> new PkiException(name + " is missing"));
+    }
+
+    private static String text(List<X509Certificate> certificates) {
+        return certificates.stream().map(PemFiles::text).collect(Collectors.joining());
+    }
+
+    /// Without the keys.
+    @Override
+    public String toString() {
+        return "keys of generation " + generation;
+    }
+}
