@@ -18,6 +18,7 @@
   <allow pkg="io.leme.gateway.config"/>
   <allow class="io.leme.gateway.kind.network.allocation.AddressRange"/>
   <allow class="io.leme.gateway.outbound.HttpUrl"/>
+  <allow class="io.leme.gateway.server.AdvertisedAddress"/>
   <allow pkg="io.leme.simulation.config"/>
   <allow pkg="io.leme.launcher.flag"/>
   <allow pkg="io.leme" local-only="true"/>
@@ -53,6 +54,14 @@
     <allow pkg="io.leme.common.cli"/>
     <allow pkg="io.leme.launcher.checkout"/>
     <allow class="org.jspecify.annotations.NullMarked"/>
+  </subpackage>
+
+  <subpackage name="machine">
+    <allow pkg="javax.crypto"/>
+    <allow pkg="com.fasterxml.jackson"/>
+    <allow pkg="io.leme.client"/>
+    <allow pkg="io.leme.gateway"/>
+    <allow pkg="io.leme.launcher.machine"/>
   </subpackage>
 
   <subpackage name="cluster">

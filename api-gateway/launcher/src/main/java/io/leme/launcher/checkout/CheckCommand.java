@@ -16,7 +16,7 @@ record CheckCommand(Checkout checkout) {
     private static final String TABLES = "api-gateway/machinery/src/build/tables";
     private static final String SCRIPTS =
             "leme mvnw .ci config/release/kubebuilder config/image/bin"
-                    + " client/shaded/src/it/check.sh"
+                    + " client/shaded/src/it/check.sh api-gateway/launcher/src/test/sh"
                     + " bench/src/main/resources/io/leme/bench/rig/scripts";
 
     void run(List<String> folders) throws IOException, InterruptedException {

@@ -2,8 +2,8 @@ package io.leme.launcher.cli;
 
 import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.flag.UpBackup;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
@@ -16,15 +16,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The single-member store of `leme up`, configured by the flags of `leme store`. All its ports use
-/// TLS, and it accepts writes from the gateway's certificate alone.
+/// The member that runs in the process of `leme up`.
 public final class EmbeddedStore {
+    static final String REMOVED =
+            "this member has been removed from its cluster; to join again, it needs a new"
+                    + " invitation and an empty --data-dir";
+
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStore.class);
     private static final int BROKEN = 3;
 
@@ -36,11 +41,11 @@ public final class EmbeddedStore {
     /// Starts the store and waits until it accepts writes, without a time limit, because loading
     /// existing data may take long.
     ///
-    /// @param clientUrl URL that clients use
-    public static StoreServer start(UpSettings settings, UpCertificates keys, String clientUrl)
+    /// @param peers the peer URLs of the other members
+    public static StoreServer start(UpSettings settings, UpCertificates keys, List<String> peers)
             throws IOException, InterruptedException {
         try {
-            return open(settings, flags(settings, keys, clientUrl), EmbeddedStore::halt);
+            return open(settings, flags(settings, keys, peers), EmbeddedStore::halt);
         } catch (InvalidSettingsException e) {
             throw new StartupException(String.join("; ", e.problems()), e);
         }
@@ -50,8 +55,7 @@ public final class EmbeddedStore {
     /// the process.
     static StoreServer startTemporary(UpSettings settings, UpCertificates keys)
             throws IOException, InterruptedException {
-        List<String> flags =
-                new ArrayList<>(flags(settings, keys, AdvertisedAddress.url(settings.host(), 0)));
+        List<String> flags = flags(settings, keys, List.of());
         // Ratis tells the members of one process apart by their ids, which come from the token.
         flags.add("--initial-cluster-token=leme-temporary");
         Thread owner = Thread.currentThread();
@@ -62,7 +66,6 @@ public final class EmbeddedStore {
             UpSettings settings, List<String> ownFlags, FatalErrorHandler halt)
             throws IOException, InterruptedException {
         List<String> flags = new ArrayList<>(ownFlags);
-        flags.addAll(settings.storeFlags());
         if (settings.follows()) {
             Duration retention = settings.gateway().history().time().orElse(Duration.ZERO);
             flags.add("--follow-view");
@@ -80,7 +83,11 @@ public final class EmbeddedStore {
         }
         StoreServer store = StoreServer.start(storeSettings, halt);
         try {
-            store.ready().get();
+            CompletableFuture.anyOf(store.ready(), store.removed()).get();
+            if (store.removed().isDone()) {
+                store.close();
+                throw new StartupException(REMOVED);
+            }
             return store;
         } catch (ExecutionException e) {
             store.close();
@@ -131,32 +138,33 @@ public final class EmbeddedStore {
         }
     }
 
-    private static List<String> flags(UpSettings settings, UpCertificates keys, String clientUrl) {
-        String peerUrl = AdvertisedAddress.url(settings.host(), settings.peerPort());
-        return List.of(
-                "--name=leme",
+    private static List<String> flags(
+            UpSettings settings, UpCertificates keys, List<String> peers) {
+        MachineSettings machine = settings.machine();
+        String peerUrl = settings.advertisedUrl(settings.peerPort());
+        var cluster = new StringBuilder(machine.name() + "=" + peerUrl);
+        for (int i = 0; i < peers.size(); i++) {
+            cluster.append(",peer_").append(i).append('=').append(peers.get(i));
+        }
+        List<String> flags = MemberFlags.of(settings, keys);
+        Collections.addAll(
+                flags,
+                "--name=" + machine.name(),
                 "--data-dir=" + settings.data().store(),
-                "--listen-client-urls=https://" + settings.host() + ":" + settings.clientPort(),
-                "--advertise-client-urls=" + clientUrl,
-                "--listen-peer-urls=https://" + settings.host() + ":" + settings.peerPort(),
+                "--listen-client-urls="
+                        + MemberFlags.listenUrl(settings.host(), settings.clientPort()),
+                "--advertise-client-urls=" + settings.advertisedUrl(settings.clientPort()),
+                "--listen-peer-urls=" + MemberFlags.listenUrl(settings.host(), settings.peerPort()),
                 "--initial-advertise-peer-urls=" + peerUrl,
-                "--initial-cluster=leme=" + peerUrl,
-                "--initial-cluster-token=leme-up",
-                "--max-storage-format=" + settings.maxStorageFormat(),
-                "--cert-file=" + keys.server().certificate(),
-                "--key-file=" + keys.server().key(),
-                "--trusted-ca-file=" + keys.authority(),
-                "--client-cert-auth=true",
-                "--peer-cert-file=" + keys.peer().certificate(),
-                "--peer-key-file=" + keys.peer().key(),
-                "--peer-trusted-ca-file=" + keys.authority(),
-                "--peer-client-cert-auth=true",
-                "--writer-identity=" + UpCertificates.GATEWAY_NAME,
-                // While the gateway loads its classes, a call can exceed the default of 300 ms.
-                "--warning-unary-request-duration=1s",
-                // No other member needs old entries, and a start reads all that are kept.
-                "--snapshot-catchup-entries=0",
-                "--unsafe-no-fsync=" + settings.inMemory());
+                "--initial-cluster=" + cluster,
+                // A member that has lost its store must not found a second cluster.
+                "--initial-cluster-state=" + (peers.isEmpty() ? "new" : "existing"),
+                "--force-new-cluster=" + machine.forced());
+        if (machine.address().isEmpty()) {
+            // No other member needs old entries, and a start reads all that are kept.
+            flags.add("--snapshot-catchup-entries=0");
+        }
+        return flags;
     }
 
     /// Ends the process without an orderly close, because code that would run then can't rely on

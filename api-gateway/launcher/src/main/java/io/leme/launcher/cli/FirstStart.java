@@ -22,11 +22,11 @@ final class FirstStart implements AutoCloseable {
         this.created = created;
     }
 
-    /// Has no effect on a directory that has a store.
+    /// Has no effect on a directory that has a store, or whose member others may count on.
     ///
     /// @param data stays locked until the result is closed
-    static FirstStart in(UpDataDirectory data) throws IOException {
-        if (!isAbsent(data.store())) {
+    static FirstStart in(UpDataDirectory data, boolean hasPeers) throws IOException {
+        if (hasPeers || !isAbsent(data.store()) || !isAbsent(data.members())) {
             return new FirstStart(List.of());
         }
         // A start that was killed while it read a backup has left it.
@@ -34,7 +34,7 @@ final class FirstStart implements AutoCloseable {
         // That of a store that has been removed.
         Files.deleteIfExists(data.workersMarker());
         return new FirstStart(
-                Stream.of(data.store(), data.backupMarker(), data.encryption())
+                Stream.of(data.store(), data.members(), data.backupMarker(), data.encryption())
                         .filter(FirstStart::isAbsent)
                         .toList());
     }

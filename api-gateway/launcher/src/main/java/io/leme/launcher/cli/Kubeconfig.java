@@ -1,7 +1,11 @@
 package io.leme.launcher.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.leme.common.tls.Identity;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +23,24 @@ record Kubeconfig(String server, Path authority, IdentityFiles user, Optional<Ad
 
     /// Writes the file if its content has changed.
     void writeTo(Path file) throws IOException {
-        String text = text();
+        String text = text(server, authority, UpCertificates.ADMIN_NAME, credentials());
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
             AtomicFiles.writeSecret(file, text);
         }
     }
 
-    private String text() throws IOException {
+    /// The text for another user than the administrator.
+    static String ofUser(String server, Path authority, String name, Identity user)
+            throws IOException {
+        return text(
+                server,
+                authority,
+                "'" + name.replace("'", "''") + "'",
+                certified(PemFiles.text(user.certificate()), PemFiles.text(user.key())));
+    }
+
+    private static String text(String server, Path authority, String name, String credentials)
+            throws IOException {
         return """
         apiVersion: v1
         kind: Config
@@ -36,26 +51,37 @@ record Kubeconfig(String server, Path authority, IdentityFiles user, Optional<Ad
             server: %s
             certificate-authority-data: %s
         users:
-        - name: leme-admin
+        - name: %s
           user:
         %s
         contexts:
         - name: leme
           context:
             cluster: leme
-            user: leme-admin
+            user: %s
         """
-                .formatted(server, base64(authority), credentials().indent(4).stripTrailing());
+                .formatted(
+                        server,
+                        base64(Files.readString(authority, ISO_8859_1)),
+                        name,
+                        credentials.indent(4).stripTrailing(),
+                        name);
     }
 
     private String credentials() throws IOException {
         return token.isPresent()
                 ? "token: " + token.get().value()
-                : "client-certificate-data: %s\nclient-key-data: %s"
-                        .formatted(base64(user.certificate()), base64(user.key()));
+                : certified(
+                        Files.readString(user.certificate(), ISO_8859_1),
+                        Files.readString(user.key(), ISO_8859_1));
     }
 
-    private static String base64(Path file) throws IOException {
-        return Base64.getEncoder().encodeToString(Files.readAllBytes(file));
+    private static String certified(String certificate, String key) {
+        return "client-certificate-data: %s\nclient-key-data: %s"
+                .formatted(base64(certificate), base64(key));
+    }
+
+    private static String base64(String pem) {
+        return Base64.getEncoder().encodeToString(pem.getBytes(ISO_8859_1));
     }
 }

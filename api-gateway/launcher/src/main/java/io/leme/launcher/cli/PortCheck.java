@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +15,16 @@ import java.util.function.UnaryOperator;
 /// for all occupied ports and no partial start.
 final class PortCheck {
     private PortCheck() {}
+
+    static boolean isFree(String host, int port) {
+        try (var socket = new ServerSocket()) {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
+            return true;
+        } catch (IOException | IllegalArgumentException _) {
+            return false;
+        }
+    }
 
     static void require(String host, Map<String, Integer> portsByFlag) {
         require(_ -> host, portsByFlag);
@@ -33,12 +42,9 @@ final class PortCheck {
             if (port != 0 && other != null) {
                 problems.add("%s and %s both name port %s".formatted(other, flag, port));
             }
-            try (var socket = new ServerSocket()) {
-                socket.setReuseAddress(true);
-                socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));
-            } catch (UnknownHostException e) {
+            if (!isFree(host, 0)) {
                 problems.add("--bind-address: " + host + " is not an address of this machine");
-            } catch (IOException e) {
+            } else if (!isFree(host, port)) {
                 problems.add(
                         "port %s of %s is in use; stop what uses it, or choose another with %s"
                                 .formatted(port, host, flag));

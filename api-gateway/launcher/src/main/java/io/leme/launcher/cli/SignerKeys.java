@@ -4,16 +4,21 @@ import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/// The CA that signs certificate signing requests. It is not the one of the generated keys, because
-/// the store trusts that one: a kubelet could read every secret at the store's port.
-record SignerKeys(IdentityFiles authority) {
+/// The CA that signs certificate signing requests and the certificates of users. It is not the one
+/// of the generated keys, because the store trusts that one: a kubelet could read every secret at
+/// the store's port.
+record SignerKeys(PkiDirectory keys) {
     private static final String FOLDER = "signer";
 
     /// Creates the CA if it is missing.
@@ -21,25 +26,32 @@ record SignerKeys(IdentityFiles authority) {
     /// @param folder of all generated keys
     static SignerKeys in(Path folder) {
         return new SignerKeys(
-                PkiDirectory.open(folder.resolve(FOLDER), Clock.systemUTC(), new SecureRandom())
-                        .authorityFiles());
+                PkiDirectory.open(folder.resolve(FOLDER), Clock.systemUTC(), new SecureRandom()));
+    }
+
+    static boolean existIn(Path folder) {
+        return Files.isDirectory(folder.resolve(FOLDER));
+    }
+
+    IdentityFiles authority() {
+        return keys.authorityFiles();
     }
 
     /// The file of the CAs whose client certificates the gateway accepts. Certificates that were
     /// signed in an earlier run stay valid, also without `--nodes`.
     ///
     /// @param signs whether this run signs requests
-    static Path clientAuthorities(Path folder, Path generated, boolean signs) {
-        if (!signs && !Files.isDirectory(folder.resolve(FOLDER))) {
-            return generated;
+    static Path clientAuthorities(Path folder, Path generated, boolean signs) throws IOException {
+        List<X509Certificate> all = new ArrayList<>(PemFiles.certificates(generated));
+        if (signs || existIn(folder)) {
+            all.addAll(PemFiles.certificates(in(folder).authority().certificate()));
         }
-        Path both = folder.resolve(FOLDER).resolve("client-authorities.crt");
-        AtomicFiles.writePublic(
-                both,
-                Stream.of(generated, in(folder).authority().certificate())
-                        .flatMap(file -> PemFiles.certificates(file).stream())
-                        .map(PemFiles::text)
-                        .collect(Collectors.joining()));
-        return both;
+        String text = all.stream().map(PemFiles::text).collect(Collectors.joining());
+        Path file = folder.resolve("client-authorities.crt");
+        if (Files.notExists(file)
+                || !Files.readString(file, StandardCharsets.ISO_8859_1).equals(text)) {
+            AtomicFiles.writePublic(file, text);
+        }
+        return file;
     }
 }

@@ -2,10 +2,13 @@ package io.leme.launcher.cli;
 
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.SimulationSettings;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,12 +59,30 @@ final class UpBanner {
                         settings.inMemory() ? " (in memory, deleted at the end)" : "",
                         settings.cluster().map(UpBanner::nodes).orElse("")
                                 + limits(settings.api().activity()),
-                        join.map(UpBanner::joining).orElse(""),
+                        replication(settings) + join.map(UpBanner::joining).orElse(""),
                         launcher(),
                         dataDirectoryFlag,
                         settings.cluster().isPresent() || join.isPresent()
                                 ? "nodes"
                                 : "namespaces");
+    }
+
+    private static String replication(UpSettings settings) {
+        Path members = settings.data().members();
+        if (Files.exists(members)) {
+            return """
+            All members share this machine, so this is for seeing and testing failover.
+            Kill one, and it starts again. Their process ids and logs are in
+            %s, and 'leme status' names the leader.
+
+            """
+                    .formatted(members);
+        }
+        MachineSettings machine = settings.machine();
+        return machine.address().isEmpty() || machine.singleMachineFlag().isPresent()
+                ? ""
+                : "This is member '%s'. 'leme member invite' adds a machine.\n\n"
+                        .formatted(machine.name());
     }
 
     private static String joining(JoinCredentials join) {

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /// @param gateway client certificate of the gateway, the only one that the store accepts writes
 ///   from
 /// @param serviceAccounts key that signs service account tokens
-/// @param admin client certificate of the operator, who may do everything at the gateway and read
-///   the store
+/// @param admin client certificate of the administrator, who may do everything at the gateway and
+///   read the store
 public record UpCertificates(
         Path authority,
         IdentityFiles server,
@@ -38,6 +38,12 @@ public record UpCertificates(
     public static final String GATEWAY_NAME = "leme-gateway";
 
     static final String ADMIN_NAME = "leme-admin";
+
+    /// Common name of the client that may save snapshots and change members, but no keys.
+    static final String OPERATOR_NAME = "leme-operator";
+
+    /// The only common name that the peer port accepts.
+    static final String PEER_NAME = "leme-peer";
 
     /// Interval at which a running process renews certificates that expire soon.
     static final Duration RENEWAL = Duration.ofDays(1);
@@ -53,11 +59,13 @@ public record UpCertificates(
     /// @param listenHost host of the ports; certificates name it beside the names of this machine
     /// @param hasToken whether the operator uses a token at the gateway. Then only etcd's clients
     ///   read the certificate, and they support the keys that take no time to generate.
-    /// @param advertised further addresses of the gateway
+    /// @param advertised further names and addresses of this machine
     static UpCertificates prepare(
             PkiDirectory keys, String listenHost, boolean hasToken, String... advertised) {
         List<String> hosts = hosts(listenHost);
-        List<String> served = Stream.concat(hosts.stream(), Stream.of(advertised)).toList();
+        List<String> served =
+                Stream.concat(hosts.stream(), Stream.of(advertised)).distinct().toList();
+        var _ = keys.identity("operator", CertificateProfile.client(OPERATOR_NAME));
         CertificateProfile admin =
                 hasToken
                         ? CertificateProfile.client(ADMIN_NAME, MASTERS)
@@ -68,7 +76,7 @@ public record UpCertificates(
                         "server",
                         CertificateProfile.server(
                                 "leme", withServiceNames(served, ServiceNetwork.STANDARD))),
-                keys.identity("peer", CertificateProfile.peer("leme-peer", hosts)),
+                keys.identity("peer", CertificateProfile.peer(PEER_NAME, served)),
                 keys.identity("gateway", CertificateProfile.client(GATEWAY_NAME)),
                 serviceAccounts(keys),
                 keys.identity("admin", admin));

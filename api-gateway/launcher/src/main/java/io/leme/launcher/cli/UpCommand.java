@@ -9,7 +9,6 @@ import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
-import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.encryption.GeneratedKeyFile;
@@ -19,12 +18,17 @@ import io.leme.gateway.server.StartupException;
 import io.leme.launcher.cluster.SimulatedCluster;
 import io.leme.launcher.cluster.SimulationApi;
 import io.leme.launcher.cluster.WorkerCluster;
+import io.leme.launcher.flag.JoinOptions;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.ClusterRoutes;
+import io.leme.launcher.machine.Join;
+import io.leme.launcher.machine.MachineCheck;
+import io.leme.launcher.machine.MachineContext;
+import io.leme.launcher.machine.MachineFiles;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.simulation.config.ControlPlaneMachine;
 import io.leme.simulation.config.JoinCredentials;
@@ -35,6 +39,7 @@ import io.leme.store.StoreServer;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -49,7 +54,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
-/// `leme up`: runs a single-member store and the gateway in this process until it is stopped.
+/// `leme up`: runs a store and the gateway until it is stopped.
 public final class UpCommand implements CommandRunner.Command {
     /// How long the start waits for the nodes and for work that is left from the last run.
     private static final Duration NODES_WAIT = Duration.ofSeconds(10);
@@ -57,13 +62,23 @@ public final class UpCommand implements CommandRunner.Command {
     private final PrintStream out;
     private final PrintStream progressTo;
     private final Consumer<Closer> owner;
+    private final Consumer<Closer> stop;
 
     public UpCommand(PrintStream out, PrintStream progressTo) {
-        this(out, progressTo, ShutdownHook::register);
+        this(out, progressTo, ShutdownHook::register, _ -> System.exit(0));
     }
 
     /// @param owner closes what was started, when it is to stop
     UpCommand(PrintStream out, PrintStream progressTo, Consumer<Closer> owner) {
+        this(out, progressTo, owner, Closer::close);
+    }
+
+    private UpCommand(
+            PrintStream out,
+            PrintStream progressTo,
+            Consumer<Closer> owner,
+            Consumer<Closer> stop) {
+        this.stop = stop;
         this.owner = owner;
         this.out = out;
         this.progressTo = progressTo;
@@ -71,11 +86,34 @@ public final class UpCommand implements CommandRunner.Command {
 
     @Override
     public void run(CommandLine line) throws IOException, InterruptedException {
+        addClusterFlags(line);
         UpSettings settings = UpSettings.of(line);
         settings.notices().forEach(LoggerFactory.getLogger(UpCommand.class)::warn);
         start(settings, SystemdNotifier.ofProcess());
         if (settings.exitsWithInput()) {
             StandardInput.exitAtItsEnd();
+        }
+    }
+
+    /// Joins a cluster if the line asks for it, and adds the flags that this machine remembers.
+    private static void addClusterFlags(CommandLine line) throws IOException, InterruptedException {
+        UpDataDirectory data = UpDataDirectory.of(line);
+        var files = new MachineFiles(data);
+        var options = new JoinOptions(line);
+        Optional<URI> cluster = options.gateway();
+        if (cluster.isPresent()) {
+            AtomicFiles.createFolder(data.root());
+            try (var _ = DirectoryLock.acquire(data.lock())) {
+                new Join(
+                                options,
+                                files,
+                                Clock.systemUTC(),
+                                place -> PortCheck.require(place.bindAddress(), place.ports()))
+                        .run(cluster.get());
+            }
+        }
+        if (!UpDataDirectory.isUnused(line)) {
+            files.saved().ifPresent(saved -> saved.flags().addTo(line));
         }
     }
 
@@ -89,33 +127,34 @@ public final class UpCommand implements CommandRunner.Command {
             Optional<AdminToken> token =
                     given.inMemory() ? Optional.of(AdminToken.create()) : Optional.empty();
             UpSettings settings = token.isPresent() ? inMemory(given, token.get(), closer) : given;
-            FirstStart first = claim(settings, closer);
-            PkiDirectory folder =
-                    PkiDirectory.open(
-                            settings.data().keys(), Clock.systemUTC(), new SecureRandom());
-            UpCertificates keys = certificates(folder, settings);
+            List<String> peers = claim(settings, closer);
+            FirstStart first = closer.add(FirstStart.in(settings.data(), !peers.isEmpty()));
+            var generated = new UpKeys(settings, settings.inMemory());
+            UpCertificates keys = generated.certificates();
+            UpStore store = UpStore.start(settings, keys, peers, progress, closer);
+            store.embedded().ifPresent(member -> watch(member, systemd, closer));
+            // Requests use the routes until the gateway is closed.
+            Closer afterGateway = closer.add(new Closer());
 
-            FrontProxyKeys proxy = FrontProxyKeys.in(settings.data().keys());
-
-            StoreServer store = startStore(settings, keys, progress, closer);
-            systemd.watch(store::stall);
             progress.stage("starting the gateway");
-            var gateway =
-                    GatewayServer.open(
-                            gateway(settings, folder, keys, proxy, store), schemas.join());
+            var gateway = GatewayServer.open(gateway(settings, generated, store), schemas.join());
             first.watch(closer.add(gateway));
-
-            var endpoints =
-                    new UpEndpoints(
-                            url(settings, store.clientPort()),
-                            url(settings, gateway.address().getPort()));
-            var kubeconfig =
-                    new Kubeconfig(endpoints.gateway(), keys.authority(), keys.admin(), token);
-            closer.add(renewal(folder, proxy, kubeconfig, settings.data()));
+            int port = gateway.address().getPort();
+            var machine =
+                    new MachineContext(
+                            settings,
+                            port,
+                            generated,
+                            store::connect,
+                            Clock.systemUTC(),
+                            new SecureRandom());
+            gateway.add(afterGateway.add(new ClusterRoutes(machine)).routes());
+            var endpoints = new UpEndpoints(String.join(",", store.urls()), url(settings, port));
+            closer.add(PeriodicTask.start("key-renewal", UpCertificates.RENEWAL, generated::renew));
             owner.accept(closer);
             Optional<JoinCredentials> join = Optional.empty();
             if (settings.follows()) {
-                closer.add(new GatewayRestarter(gateway, store)).serve();
+                closer.add(new GatewayRestarter(gateway, store.embedded().orElseThrow())).serve();
             } else if (settings.workers().isPresent()) {
                 join = Optional.of(serveWorkers(gateway, settings, keys));
             } else {
@@ -124,7 +163,8 @@ public final class UpCommand implements CommandRunner.Command {
             writeCurlConfig(settings, keys);
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
-            kubeconfig.writeTo(settings.data().kubeconfig());
+            generated.publish(
+                    new Kubeconfig(endpoints.gateway(), keys.authority(), keys.admin(), token));
             out.print(UpBanner.text(settings, endpoints, gateway, join, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());
@@ -135,24 +175,16 @@ public final class UpCommand implements CommandRunner.Command {
         }
     }
 
-    private static UpCertificates certificates(PkiDirectory folder, UpSettings settings) {
-        String[] advertised = settings.api().advertisedAddress().stream().toArray(String[]::new);
-        return UpCertificates.prepare(folder, settings.host(), settings.inMemory(), advertised);
-    }
-
-    private static PeriodicTask renewal(
-            PkiDirectory folder,
-            FrontProxyKeys proxy,
-            Kubeconfig kubeconfig,
-            UpDataDirectory data) {
-        return PeriodicTask.start(
-                "key-renewal",
-                UpCertificates.RENEWAL,
-                () -> {
-                    folder.renew();
-                    proxy.renew();
-                    kubeconfig.writeTo(data.kubeconfig());
-                });
+    private void watch(StoreServer member, SystemdNotifier systemd, Closer closer) {
+        systemd.watch(member::stall);
+        var _ =
+                member.removed()
+                        .thenRunAsync(
+                                () -> {
+                                    progressTo.println("leme up: " + EmbeddedStore.REMOVED);
+                                    stop.accept(closer);
+                                },
+                                Thread.ofPlatform()::start);
     }
 
     private static void writeCurlConfig(UpSettings settings, UpCertificates keys)
@@ -161,30 +193,17 @@ public final class UpCommand implements CommandRunner.Command {
                 .writeTo(settings.data().curlConfig());
     }
 
-    /// Locks the data directory, and checks the ports.
-    private static FirstStart claim(UpSettings settings, Closer closer) throws IOException {
+    /// Locks the data directory, and checks it and the ports.
+    ///
+    /// @return the peer URLs of the members on other machines
+    private static List<String> claim(UpSettings settings, Closer closer) throws IOException {
         AtomicFiles.createFolder(settings.data().root());
         closer.add(DirectoryLock.acquire(settings.data().lock()));
+        List<String> peers = MachineCheck.run(settings);
         PortCheck.require(
                 flag -> flag.equals("--secure-port") ? settings.gateway().host() : settings.host(),
                 ports(settings));
-        return closer.add(FirstStart.in(settings.data()));
-    }
-
-    private static StoreServer startStore(
-            UpSettings settings, UpCertificates keys, StartupProgress progress, Closer closer)
-            throws IOException, InterruptedException {
-        progress.stage(settings.from().isPresent() ? "reading the backup" : "starting the store");
-        var store =
-                closer.add(
-                        EmbeddedStore.start(settings, keys, url(settings, settings.clientPort())));
-        if (settings.follows()) {
-            progress.stage("copying the source");
-            store.copied().join();
-        } else if (!settings.api().activity().maintains()) {
-            EmbeddedStore.keepLeases(store, closer);
-        }
-        return store;
+        return peers;
     }
 
     private static void serve(GatewayServer gateway, UpSettings settings, StartupProgress progress)
@@ -262,34 +281,24 @@ public final class UpCommand implements CommandRunner.Command {
         return settings.in(directory.data(), tokens);
     }
 
-    static ServerSettings gateway(
-            UpSettings settings,
-            PkiDirectory folder,
-            UpCertificates keys,
-            FrontProxyKeys proxy,
-            StoreServer store) {
+    static ServerSettings gateway(UpSettings settings, UpKeys generated, UpStore store)
+            throws IOException {
+        UpCertificates keys = generated.certificates();
+        boolean signs = settings.cluster().isPresent() || settings.workers().isPresent();
         return new ServerSettings(
                 new InetSocketAddress(settings.gateway().host(), settings.gatewayPort()),
-                new StoreAccess(
-                        List.of(store.openInProcess(UpCertificates.GATEWAY_NAME)),
-                        Optional.empty(),
-                        Optional.empty(),
-                        settings.gateway().prefix()),
+                store.access(),
                 keyPair(keys.server()),
                 new TrustSettings(
-                        Optional.of(
-                                SignerKeys.clientAuthorities(
-                                        settings.data().keys(),
-                                        keys.authority(),
-                                        settings.cluster().isPresent()
-                                                || settings.workers().isPresent())),
+                        Optional.of(generated.clientAuthorities(signs)),
                         settings.tokens(),
                         TokenKeyFiles.of(keyPair(keys.serviceAccounts())),
                         Optional.of(keys.authority()),
-                        Optional.of(proxy.settings())),
+                        Optional.of(generated.proxy().settings())),
                 settings.controllers(),
                 settings.api(),
-                KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))),
+                KubeletSettings.ofCluster(
+                        () -> keyPair(UpCertificates.kubeletClient(generated.folder()))),
                 StorageSettings.of(encryption(settings), settings.gateway().history()),
                 ServingSettings.standardWith(settings.gateway().browsers()),
                 settings.gateway().audit());

@@ -11,7 +11,7 @@ import java.util.Properties;
 
 /// The addresses of a running `leme up`, stored in its data directory for `leme env`.
 ///
-/// @param store URL for etcd clients
+/// @param store URLs for etcd clients, separated by commas
 /// @param gateway URL for Kubernetes clients
 record UpEndpoints(String store, String gateway) {
     void writeTo(UpDataDirectory data) {

@@ -16,8 +16,6 @@ import io.leme.store.StoreServer;
 import io.leme.store.telemetry.ProcessorLoad;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -101,15 +99,16 @@ final class WarmUp implements AutoCloseable {
     private static Round startServers(KindSchemas schemas, boolean workers, Closer closer)
             throws IOException, InterruptedException {
         UpSettings settings = settings(closer.add(MemoryDirectory.create()).data(), workers);
-        PkiDirectory folder =
-                PkiDirectory.open(settings.data().keys(), Clock.systemUTC(), new SecureRandom());
-        UpCertificates keys = UpCertificates.prepare(folder, settings.host(), true);
+        var generated = new UpKeys(settings, /* hasToken= */ true);
+        PkiDirectory folder = generated.folder();
+        UpCertificates keys = generated.certificates();
         StoreServer store = closer.add(EmbeddedStore.startTemporary(settings, keys));
-        FrontProxyKeys proxy = FrontProxyKeys.in(settings.data().keys());
         GatewayServer gateway =
                 closer.add(
                         GatewayServer.open(
-                                UpCommand.gateway(settings, folder, keys, proxy, store), schemas));
+                                UpCommand.gateway(
+                                        settings, generated, UpStore.of(store, settings, keys)),
+                                schemas));
         if (workers) {
             UpCommand.serveWorkers(gateway, settings, keys);
         } else {

@@ -14,6 +14,12 @@ public record UpDataDirectory(Path root) {
         return new UpDataDirectory(chosen.toAbsolutePath().normalize());
     }
 
+    /// Whether the command line keeps its data in memory.
+    public static boolean isUnused(CommandLine line) {
+        return line.isOn("--in-memory")
+                || (line.optional("--from").isPresent() && line.path("--data-dir").isEmpty());
+    }
+
     /// Lock file of the process that uses the directory.
     public Path lock() {
         return root.resolve("lock");
@@ -34,6 +40,16 @@ public record UpDataDirectory(Path root) {
         return root.resolve("store");
     }
 
+    /// Data directories, logs and process ids of the members of `--members`, instead of [#store].
+    public Path members() {
+        return root.resolve("members");
+    }
+
+    /// What a machine knows of its place in a cluster.
+    public Path cluster() {
+        return root.resolve("cluster");
+    }
+
     /// Exists if the store was made from a backup.
     public Path backupMarker() {
         return root.resolve("from-backup");
@@ -50,7 +66,7 @@ public record UpDataDirectory(Path root) {
     }
 
     boolean hasWorkers() {
-        return Files.exists(workersMarker()) && Files.exists(store());
+        return Files.exists(workersMarker()) && (Files.exists(store()) || Files.exists(members()));
     }
 
     /// Kubeconfig for `kubectl`.

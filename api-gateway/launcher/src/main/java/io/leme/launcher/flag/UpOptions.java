@@ -10,6 +10,7 @@ import io.leme.simulation.config.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Reads the flags of `leme up` into its settings.
 final class UpOptions {
@@ -40,10 +41,12 @@ final class UpOptions {
         if (line.isOn("--encrypt-secrets") && encryption.file().isPresent()) {
             line.problem("--encrypt-secrets and --encryption-provider-config exclude each other");
         }
+        MachineSettings machine = MachineSettings.of(line);
         var gateway =
                 new UpSettings.Gateway(
                         WorkerOptions.gatewayHost(line),
-                        workers.map(each -> WorkerOptions.api(line, api, each)).orElse(api),
+                        workers.map(each -> WorkerOptions.api(line, api, each))
+                                .orElseGet(() -> advertised(line, api)),
                         StoreOptions.prefix(line),
                         encryption,
                         line.isOn("--encrypt-secrets"),
@@ -71,6 +74,7 @@ final class UpOptions {
                 follows,
                 storeFlags(line),
                 gateway,
+                machine,
                 line.warnings());
     }
 
@@ -135,10 +139,28 @@ final class UpOptions {
         return api.with(ReleaseOptions.settings(line), activity);
     }
 
-    /// The flags for the archive and the source, which the store checks.
+    private static ApiSettings advertised(CommandLine line, ApiSettings api) {
+        return new ApiSettings(
+                line.optional("--advertise-address"),
+                api.services(),
+                api.authorization(),
+                api.anonymous(),
+                api.admission(),
+                api.release(),
+                api.tokens(),
+                api.bootstrapTokens(),
+                api.providers(),
+                api.routing(),
+                api.maxRuleAge(),
+                api.activity());
+    }
+
+    /// The flags for the archive, the source and the metrics, which the store checks.
     private static List<String> storeFlags(CommandLine line) {
         return line.given().stream()
-                .filter(flag -> flag.startsWith("--archive-") || flag.startsWith("--follow"))
+                .filter(flag ->
+                        Stream.of("--archive-", "--follow", "--listen-metrics-urls")
+                                .anyMatch(flag::startsWith))
                 .map(flag -> flag + "=" + line.text(flag))
                 .toList();
     }

@@ -8,6 +8,7 @@ import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
+import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.config.WorkerSettings;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.Set;
 /// @param follows whether the store is a live copy of another one
 /// @param storeFlags further flags of `leme store`
 /// @param gateway its further settings
+/// @param machine its place in a replicated cluster
 /// @param notices lines for the log
 public record UpSettings(
         UpDataDirectory data,
@@ -56,6 +58,7 @@ public record UpSettings(
         boolean follows,
         List<String> storeFlags,
         Gateway gateway,
+        MachineSettings machine,
         List<String> notices) {
     public UpSettings {
         controllers = Set.copyOf(controllers);
@@ -82,6 +85,11 @@ public record UpSettings(
         return gateway.api();
     }
 
+    /// The URL at which other machines reach a port of this one.
+    public String advertisedUrl(int port) {
+        return AdvertisedAddress.url(machine.address().orElse(host), port);
+    }
+
     /// These settings with another data directory, which `leme env` has to be told, and another
     /// file of bearer tokens.
     public UpSettings in(Path directory, Path tokenFile) {
@@ -104,6 +112,7 @@ public record UpSettings(
                 follows,
                 storeFlags,
                 gateway,
+                machine,
                 notices);
     }
 

@@ -11,13 +11,18 @@ final class Confirmation {
 
     /// @throws TerminalFailure unless the user agrees
     static void ask(Terminal terminal) {
+        ask(terminal, "Use --yes or --dry-run.");
+    }
+
+    /// @param advice for a caller without a terminal
+    static void ask(Terminal terminal, String advice) {
         BufferedReader keyboard =
                 terminal.keyboard()
                         .orElseThrow(() ->
                                 new TerminalFailure(
                                         "nothing was written, because there is no"
                                                 + " terminal to ask on",
-                                        "Use --yes or --dry-run."));
+                                        advice));
         terminal.out().print("Go ahead? [y/N] ");
         terminal.out().flush();
         try {

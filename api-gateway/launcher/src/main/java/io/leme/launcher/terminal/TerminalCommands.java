@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal;
 
+import io.leme.common.cli.AdminCommands;
 import io.leme.common.cli.ClientCommands;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /// Runs a command line, and reports a failure in a line or two.
 public final class TerminalCommands {
@@ -45,7 +47,16 @@ public final class TerminalCommands {
     /// @return the exit code
     public static int run(String program, List<String> words, Terminal terminal) {
         CommandLine line =
-                CommandLine.parse(new CommandSpec("", "", "", ClientCommands.ALL), words);
+                CommandLine.parse(
+                        new CommandSpec(
+                                "",
+                                "",
+                                "",
+                                Stream.concat(
+                                                ClientCommands.ALL.stream(),
+                                                AdminCommands.ALL.stream())
+                                        .toList()),
+                        words);
         String typed = line.name(program);
         try {
             Optional<String> help = line.help(program);
@@ -95,7 +106,7 @@ public final class TerminalCommands {
             case "undo" -> new UndoCommand(line);
             case "top" -> new TopCommand(line);
             case "console" -> new ConsoleCommand(line);
-            default -> throw new IllegalStateException(line.command().name());
+            default -> new AdminCommand(line);
         };
     }
 

@@ -14,11 +14,12 @@ class SignerKeysTest {
     @TempDir Path folder;
 
     @Test
-    void onlyTheGatewayTrustsTheSignerAndAlsoInALaterRunWithoutNodes() {
+    void onlyTheGatewayTrustsTheSignerAndAlsoInALaterRunWithoutNodes() throws Exception {
         Path generated =
                 PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom())
                         .authorityCertificate();
-        assertThat(SignerKeys.clientAuthorities(folder, generated, false)).isEqualTo(generated);
+        assertThat(SignerKeys.clientAuthorities(folder, generated, false))
+                .hasSameTextualContentAs(generated);
 
         var signer = PemFiles.certificates(SignerKeys.in(folder).authority().certificate());
 

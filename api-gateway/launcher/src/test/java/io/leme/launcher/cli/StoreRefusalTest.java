@@ -71,7 +71,7 @@ class StoreRefusalTest {
                                         "--peer-port=" + FreePorts.take())));
 
         keys = UpCertificates.prepare(folder, settings.host(), /* hasToken= */ true);
-        store = EmbeddedStore.start(settings, keys, url);
+        store = EmbeddedStore.start(settings, keys, List.of());
     }
 
     @AfterAll

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
 import io.leme.launcher.LemeMain;
+import io.leme.launcher.TerminalMain;
 import io.leme.store.StoreMain;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +71,11 @@ final class TutorialShell implements AutoCloseable {
             var _ = exitCode();
         }
 
+        /// The processes that the command has started, each before its own children.
+        List<ProcessHandle> processes() {
+            return process.descendants().toList();
+        }
+
         private void kill() {
             List<ProcessHandle> all = process.descendants().toList();
             all.forEach(ProcessHandle::destroyForcibly);
@@ -113,11 +119,13 @@ final class TutorialShell implements AutoCloseable {
         #!/usr/bin/env bash
         client=http://localhost:%1$d peer=http://localhost:%2$d
         case $1 in
-          store) exec %4$s "${@:2}" --initial-cluster=default=$peer \\
+          store) (($# == 1)) || exec %4$s "${@:2}"
+            exec %4$s --initial-cluster=default=$peer \\
             --listen-client-urls=$client --advertise-client-urls=$client \\
             --listen-peer-urls=$peer --initial-advertise-peer-urls=$peer ;;
           up) exec %5$s "$@" --client-port=%1$d --peer-port=%2$d --gateway-port=%3$d ;;
-          *) exec %5$s "$@" ;;
+          env) exec %5$s "$@" ;;
+          *) exec %6$s "$@" ;;
         esac
         """
                 .formatted(
@@ -125,7 +133,8 @@ final class TutorialShell implements AutoCloseable {
                         peerPort,
                         gatewayPort,
                         java(StoreMain.class),
-                        java(LemeMain.class));
+                        java(LemeMain.class),
+                        java(TerminalMain.class));
     }
 
     private static String java(Class<?> main) {

@@ -9,7 +9,6 @@ import io.leme.launcher.process.TutorialShell.Job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,13 +35,34 @@ class TutorialTest {
         runPage(REST, Files.createDirectory(folder.resolve("my \"work\":1")));
     }
 
-    /// So the runs of those pages cover the README too.
     @Test
-    void theReadmeShowsOnlyCommandsAndOutputOfTheTutorial() throws IOException {
-        List<ShownCommand> tested = new ArrayList<>(ShownCommand.allOn(TUTORIAL));
-        tested.addAll(ShownCommand.allOn(REST));
+    @Tag("process")
+    void theClusterOfTheReadmeSurvivesItsLeaderAndEndsWithItsCommand(@TempDir Path folder)
+            throws Exception {
+        Programs.require("curl");
+        try (var shell = new TutorialShell(folder)) {
+            Job server =
+                    startAndAwaitOutput(
+                            shell,
+                            new ShownCommand(
+                                    "./leme up --members 3",
+                                    List.of("...", "Leme is ready (...).")));
+            List<ShownCommand> commands = ShownCommand.allOn("README.md");
+            assertThat(commands).anyMatch(command -> command.line().startsWith("kill -9"));
+            for (ShownCommand command : commands) {
+                runClient(shell, command);
+            }
+            assertEventually(() ->
+                    assertThat(server.output())
+                            .containsSubsequence("killed by signal 9", "serves again"));
 
-        assertThat(ShownCommand.allOn("README.md")).isNotEmpty().isSubsetOf(tested);
+            List<ProcessHandle> all = server.processes();
+            assertThat(all).hasSize(4);
+            all.getFirst().destroyForcibly();
+            // A process that has ended and waits for init has no command.
+            assertEventually(
+                    () -> assertThat(all).allMatch(each -> each.info().command().isEmpty()));
+        }
     }
 
     @Test
@@ -86,7 +106,7 @@ class TutorialTest {
     private static void runClient(TutorialShell shell, ShownCommand command) throws Exception {
         if (command.isInterrupted()) {
             startAndAwaitOutput(shell, command).interrupt();
-        } else if (command.line().startsWith("kubectl get ")) {
+        } else if (command.line().matches("(kubectl get|cat|./leme status).*")) {
             // Controllers and caches follow a write faster than a reader types, but not at once.
             assertEventually(() -> run(shell, command));
         } else {

@@ -113,7 +113,7 @@ public final class TestTerminal {
     }
 
     /// The errors of a command that has to fail.
-    String failure(String line) {
+    public String failure(String line) {
         Printed printed = run(line);
         assertThat(printed.code()).as("leme %s: %s", line, printed).isNotZero();
         return printed.err();

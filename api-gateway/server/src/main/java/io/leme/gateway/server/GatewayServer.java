@@ -66,6 +66,7 @@ public final class GatewayServer implements AutoCloseable {
     private final ArmeriaServer port;
     private final InetSocketAddress address;
     private volatile Optional<WebConsole> console;
+    private volatile ProgramRoutes programRoutes = ProgramRoutes.NONE;
 
     /// Everything behind the port.
     private final Closer closer = new Closer();
@@ -168,7 +169,13 @@ public final class GatewayServer implements AutoCloseable {
         close();
         GatewayServer next = open(settings, schemas, address);
         next.console = console;
+        next.programRoutes = programRoutes;
         return next;
+    }
+
+    /// Has to be called before [#serve].
+    public void add(ProgramRoutes routes) {
+        programRoutes = routes;
     }
 
     /// Waits for the store, serves all requests, and returns when the gateway is ready.
@@ -313,14 +320,18 @@ public final class GatewayServer implements AutoCloseable {
                         api.audit(),
                         deadlines,
                         WALL_CLOCK);
-        Handler chain =
+        Handler filtered =
                 HandlerChain.around(
-                        console.map(each -> each.beside(routes)).orElse(routes),
+                        programRoutes.beside(
+                                console.map(each -> each.beside(routes)).orElse(routes)),
                         parts,
                         metrics,
                         writer,
                         schemas.features(),
                         extension.interceptor());
+        Handler chain =
+                programRoutes.before(
+                        filtered, own -> HandlerChain.audited(own, _ -> {}, parts, writer));
         return console.map(each ->
                         each.before(
                                 chain,

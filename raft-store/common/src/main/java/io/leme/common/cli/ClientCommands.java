@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /// The declarations of the commands that are clients of a running gateway or store.
 public final class ClientCommands {
-    private static final String KUBECONFIG =
+    static final String KUBECONFIG =
             """
             # Connection to the gateway
             * --kubeconfig FILE

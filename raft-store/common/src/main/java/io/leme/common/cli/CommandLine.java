@@ -212,6 +212,11 @@ public final class CommandLine {
         return parsed.values.containsKey(flag(flag).name());
     }
 
+    /// Lets a flag that was not given count as given with these values.
+    public void assume(String flag, List<String> values) {
+        parsed.values.putIfAbsent(flag(flag).name(), values);
+    }
+
     /// The name of a flag as it was typed.
     public String nameOf(String flag) {
         return parsed.typedNames.getOrDefault(flag, flag);

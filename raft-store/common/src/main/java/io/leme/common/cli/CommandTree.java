@@ -50,6 +50,7 @@ public final class CommandTree {
                                     GatewayCommands.ENV,
                                     StoreCommands.STORE,
                                     GatewayCommands.GATEWAY)),
+                    new Task("Administer it", AdminCommands.ALL),
                     new Task("Inspect a cluster and undo changes", ClientCommands.INSPECTING),
                     new Task(
                             "Back up, migrate and measure",
@@ -77,6 +78,7 @@ public final class CommandTree {
         boolean isMinor() {
             return commands.contains(HELP)
                     || commands.equals(ClientCommands.ON_KEYS)
+                    || commands.equals(AdminCommands.ALL)
                     || commands.equals(CheckoutCommands.ALL);
         }
     }

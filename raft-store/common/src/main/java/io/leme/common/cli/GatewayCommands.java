@@ -71,6 +71,8 @@ public final class GatewayCommands {
             The first start creates certificates and a kubeconfig in the data directory.
             Port 0 selects a free port.
             $ leme up
+            $ leme up --members 3
+            $ leme up --join https://10.0.0.1:6443 --token TOKEN
             $ leme up --in-memory --nodes 3
             $ leme up --workers
             $ leme up --from s3://backups/prod --at 14:05
@@ -87,12 +89,23 @@ public final class GatewayCommands {
                 Generate a key in the data directory, and encrypt secrets with it from now on.
             --max-storage-format N = 0  Highest storage format, so that an earlier release can open
                 the data; 0 is the latest.
+            --listen-metrics-urls URLS  Further URLs that serve the store's metrics and health.
+            # Replication
+            * --members N = 1  Run 3 or 5 member processes here, to see and test failover.
+            * --join URL  Join the cluster of this gateway, with its settings and keys. 'leme member
+                invite' prints this flag and --token.
+            --token TOKEN  Invitation for --join. Later starts need neither.
+            --token-file FILE  File with that token, which keeps it from the list of processes.
+            --name NAME  Name of this member (default: leme; with --join, the host name).
+            --advertise-address IP  Address at which other machines and pods reach this one
+                (default: --bind-address, or that of the default route).
+            --tls-san NAMES  Further names and addresses for the certificate, as of a load balancer.
+            --force-new-cluster  After a majority of the machines is lost for good, go on with this
+                one alone. Writes that never reached it are lost.
             # Real nodes
             * --workers  Also run controllers and a scheduler, install kube-proxy and CoreDNS, and
                 print a 'kubeadm join' command. The Kubernetes API then listens on all addresses
                 unless --bind-address is given, and --enable-aggregator-routing is on.
-            --advertise-address IP  Address at which nodes and pods reach the Kubernetes API
-                (default: --bind-address, or that of the default route).
             --control-plane-endpoint HOST[:PORT]  Load balancer through which nodes reach the
                 machines of the control plane (default port: --secure-port).
             --cluster-cidr CIDR = 240.0.0.0/11  Pod network, of which each real or simulated node

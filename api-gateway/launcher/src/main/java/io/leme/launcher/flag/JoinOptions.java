@@ -1,0 +1,104 @@
+package io.leme.launcher.flag;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Reads the flags of `leme up --join`.
+public record JoinOptions(CommandLine line) {
+    private static final int GATEWAY_PORT = 6443;
+
+    /// Where the new member listens, and where the others reach it.
+    ///
+    /// @param ports by flag
+    public record Place(
+            String bindAddress, String address, Map<String, Integer> ports, int peerPort) {}
+
+    /// The gateway that takes the request; empty without `--join`.
+    public Optional<URI> gateway() {
+        line.need("--join", "--token", "--token-file");
+        if (!line.isGiven("--join")) {
+            return Optional.empty();
+        }
+        line.exclude("--token", "--token-file");
+        line.exclude(
+                "--join",
+                "--members",
+                "--in-memory",
+                "--nodes",
+                "--simulation-api",
+                "--from",
+                "--follow");
+        line.check();
+        String text = line.text("--join");
+        try {
+            var url = new URI(text.contains("://") ? text : "https://" + text);
+            if ("https".equals(url.getScheme()) && url.getHost() != null) {
+                int port = url.getPort() < 0 ? GATEWAY_PORT : url.getPort();
+                var _ = InetSocketAddress.createUnresolved(url.getHost(), port);
+                return Optional.of(new URI("https://" + url.getHost() + ":" + port));
+            }
+        } catch (URISyntaxException | IllegalArgumentException _) {
+            // Reported below.
+        }
+        throw new UsageException("--join: " + text + " is not of the form https://HOST:PORT");
+    }
+
+    public Optional<Path> tokenFile() {
+        return line.path("--token-file").map(file -> file.toAbsolutePath().normalize());
+    }
+
+    /// Empty if there is none, or its file has been deleted.
+    public Optional<String> token() throws IOException {
+        Optional<Path> file = tokenFile().filter(Files::exists);
+        if (file.isEmpty()) {
+            return line.optional("--token");
+        }
+        var _ = FlagChecks.file(line, "--token-file");
+        // A token is ASCII. This drops white space, byte order marks and the zeros of UTF-16.
+        return Optional.of(
+                Files.readString(file.get(), StandardCharsets.ISO_8859_1).replaceAll("[^!-~]", ""));
+    }
+
+    public Optional<String> name() {
+        return MachineSettings.name(line);
+    }
+
+    /// @param routed this machine's address on the route to the cluster
+    public Place place(String routed) {
+        line.exclude("--join", "--force-new-cluster");
+        line.assume(
+                "--bind-address",
+                List.of(line.isGiven("--advertise-address") ? "0.0.0.0" : routed));
+        String bound = line.text("--bind-address");
+        if (Set.of("0.0.0.0", "::").contains(bound)) {
+            line.assume("--advertise-address", List.of(routed));
+        }
+        Map<String, Integer> ports = new TreeMap<>();
+        for (String flag : List.of("--secure-port", "--client-port", "--peer-port")) {
+            ports.put(flag, FlagChecks.port(line, flag));
+        }
+        int peerPort = line.number("--peer-port");
+        if (peerPort == 0) {
+            line.problem("--join needs a fixed --peer-port");
+        }
+        return new Place(bound, MachineSettings.address(line).orElse(routed), ports, peerPort);
+    }
+
+    /// The flags to remember, once the cluster has confirmed the name.
+    public SavedFlags saved(String name, SavedFlags inherited) {
+        line.assume("--name", List.of(name));
+        return new SavedFlags(SavedFlags.of(line).own(), inherited.shared(), inherited.files());
+    }
+}

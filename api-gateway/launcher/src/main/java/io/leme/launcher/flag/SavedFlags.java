@@ -1,0 +1,93 @@
+package io.leme.launcher.flag;
+
+import io.leme.common.cli.CommandLine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// The flags that a machine of a cluster remembers, so that a start without them changes nothing.
+///
+/// @param own those of this machine alone
+/// @param shared those that a new machine inherits
+/// @param files paths by flag, relative if they are in the data directory, so that it can be moved.
+///   A new machine inherits a copy of each file.
+public record SavedFlags(
+        Map<String, List<String>> own,
+        Map<String, List<String>> shared,
+        Map<String, String> files) {
+    private static final Set<String> OWN =
+            Set.of(
+                    "--name",
+                    "--bind-address",
+                    "--advertise-address",
+                    "--secure-port",
+                    "--client-port",
+                    "--peer-port",
+                    "--listen-metrics-urls");
+    private static final Set<String> FOR_ONE_START =
+            Set.of(
+                    "--data-dir",
+                    "--join",
+                    "--token",
+                    "--token-file",
+                    "--members",
+                    "--force-new-cluster",
+                    "--read-only",
+                    "--exit-on-stdin-close");
+
+    public static SavedFlags of(CommandLine line) {
+        var saved = new SavedFlags(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        for (String flag : line.given()) {
+            if (OWN.contains(flag)) {
+                saved.own.put(flag, line.all(flag));
+            } else if (!FOR_ONE_START.contains(flag)) {
+                saved.addShared(flag, line);
+            }
+        }
+        return saved;
+    }
+
+    private void addShared(String flag, CommandLine line) {
+        if (line.flag(flag).valueName().equals("FILE") && !flag.equals("--audit-log-path")) {
+            Path root = UpDataDirectory.of(line).root();
+            line.path(flag)
+                    .map(file -> file.toAbsolutePath().normalize())
+                    .map(file -> file.startsWith(root) ? root.relativize(file) : file)
+                    .ifPresent(file -> files.put(flag, file.toString()));
+        } else {
+            shared.put(flag, line.all(flag));
+        }
+    }
+
+    /// Adds the flags that the line does not have.
+    public void addTo(CommandLine line) {
+        Map<String, List<String>> all = new TreeMap<>(shared);
+        all.putAll(own);
+        Path root = UpDataDirectory.of(line).root();
+        files.forEach((flag, file) -> all.put(flag, List.of(root.resolve(file).toString())));
+        all.forEach((flag, values) -> {
+            if (line.declares(flag)) {
+                line.assume(flag, values);
+            } else {
+                line.problem("the cluster runs with " + flag + ", which needs a later release");
+            }
+        });
+    }
+
+    /// The contents of [#files], by flag.
+    public Map<String, byte[]> readFiles(UpDataDirectory data) throws IOException {
+        Map<String, byte[]> contents = new TreeMap<>();
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = data.root().resolve(file.getValue());
+            if (!Files.isRegularFile(path)) {
+                throw new IOException(file.getKey() + ": " + path + " is not a regular file");
+            }
+            contents.put(file.getKey(), Files.readAllBytes(path));
+        }
+        return contents;
+    }
+}

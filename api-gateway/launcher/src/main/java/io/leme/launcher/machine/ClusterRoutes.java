@@ -1,0 +1,254 @@
+package io.leme.launcher.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.leme.client.LemeClient;
+import io.leme.client.error.StoreException;
+import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.authz.Action;
+import io.leme.gateway.authz.Decision;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.server.ProgramRoutes;
+import io.leme.launcher.flag.MachineSettings;
+import io.leme.launcher.machine.JoinProtocol.Application;
+import io.leme.launcher.machine.JoinProtocol.Greeting;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.ClusterKeys.Phase;
+import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.pki.PkiException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The paths below `/leme/cluster/`. A machine that has never been asked to invite or to replace
+/// its keys stores nothing about its cluster.
+///
+/// Threads: any.
+public final class ClusterRoutes implements AutoCloseable {
+    private static final Action EVERYTHING = new Action.OnResource("*", "*", "*", "", "", "");
+    private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
+
+    /// Bounds the reads of the store that callers without credentials can cause.
+    private final Semaphore applicants = new Semaphore(8);
+
+    private final MachineContext context;
+    private final Closer closer = new Closer();
+    private volatile Optional<LocalMachine> local = Optional.empty();
+
+    private interface Route {
+        Record answer(Exchange exchange) throws IOException;
+    }
+
+    private interface JoinStep {
+        Record take(Admissions admissions, JoinToken token, Application applicant)
+                throws IOException;
+    }
+
+    private record InvitationRequest(long ttlSeconds) {}
+
+    private record Invitation(String url, String token) {}
+
+    private record Removal(String name) {}
+
+    private record UserRequest(String name, List<String> groups, long ttlSeconds, String server) {}
+
+    private record UserCredentials(String kubeconfig) {}
+
+    public ClusterRoutes(MachineContext context) throws IOException {
+        this.context = context;
+        if (isWritable() && new MachineFiles(context.settings().data()).key().isPresent()) {
+            var _ = local();
+        }
+    }
+
+    public ProgramRoutes routes() {
+        return new ProgramRoutes(
+                Map.of(
+                        "/leme/cluster/status", handler("GET", _ -> status()),
+                        "/leme/cluster/invitations", forAdministrators(this::invite),
+                        "/leme/cluster/removals", forAdministrators(this::remove),
+                        "/leme/cluster/kubeconfigs", forAdministrators(this::kubeconfig),
+                        "/leme/cluster/ca/replace",
+                                forAdministrators(_ -> advanceTo(Phase.NEW_KEYS_SIGN)),
+                        "/leme/cluster/ca/finish",
+                                forAdministrators(_ -> advanceTo(Phase.NO_REPLACEMENT))),
+                Map.of(
+                        JoinProtocol.GREETING, handler("GET", _ -> greeting()),
+                        JoinProtocol.CHECK,
+                                handler(
+                                        "POST",
+                                        exchange -> forApplicant(exchange, Admissions::check)),
+                        JoinProtocol.JOIN,
+                                handler(
+                                        "POST",
+                                        exchange -> forApplicant(exchange, Admissions::join))));
+    }
+
+    private Record status() {
+        return MachinesReport.of(
+                context.hasLocalMembers(),
+                local.map(LocalMachine::known).orElse(ClusterRecord.EMPTY),
+                local.map(each -> each.keys().phase()).orElse(Phase.NO_REPLACEMENT));
+    }
+
+    private Record greeting() {
+        String authorities =
+                PemFiles.certificates(context.authority()).stream()
+                        .map(PemFiles::text)
+                        .collect(Collectors.joining());
+        return new Greeting(authorities, context.clock().millis());
+    }
+
+    private Record invite(Exchange exchange) throws IOException {
+        Duration lifetime = lifetime(body(exchange, InvitationRequest.class).ttlSeconds());
+        return new Invitation(context.gatewayUrl(), admissions().invite(lifetime).text());
+    }
+
+    private Record remove(Exchange exchange) throws IOException {
+        Removal removal = body(exchange, Removal.class);
+        admissions().remove(removal.name());
+        return removal;
+    }
+
+    private Record advanceTo(Phase goal) throws IOException {
+        return new KeyReplacement(context, local()).advanceTo(goal);
+    }
+
+    private Record kubeconfig(Exchange exchange) throws IOException {
+        UserRequest user = body(exchange, UserRequest.class);
+        // The certificate builder reads a leading '#' as hex, and drops a leading backslash.
+        if (!Stream.concat(Stream.of(user.name()), user.groups().stream())
+                .allMatch(name -> name != null && name.matches("[^#\\\\\\s]\\P{Cntrl}{0,63}"))) {
+            throw invalid("a user or group has 1 to 64 characters, and begins with no '#' or '\\'");
+        }
+        String server = user.server().isEmpty() ? context.clusterUrl() : user.server();
+        if (!server.matches("https://[!-~]+")) {
+            throw invalid("the server is not of the form https://HOST:PORT");
+        }
+        // Without a quorum, the roles that have allowed this request may be revoked.
+        try (LemeClient client = context.store().get()) {
+            var _ = client.maintenance().members(/* linearizable= */ true);
+        }
+        var profile = CertificateProfile.person(user.name(), user.groups().toArray(String[]::new));
+        return new UserCredentials(
+                context.keys().kubeconfig(server, profile, lifetime(user.ttlSeconds())));
+    }
+
+    /// The permission for the path is not enough, because these routes give full control.
+    private Handler forAdministrators(Route route) {
+        return handler(
+                "POST",
+                exchange -> {
+                    if (!(exchange.decide(EVERYTHING) instanceof Decision.Allowed)
+                            || !exchange.isImpersonationAllowed(EVERYTHING)) {
+                        throw ApiErrors.of(
+                                StatusReason.FORBIDDEN, "only a cluster administrator may do this");
+                    }
+                    // A page of another site can send other types with a browser's certificate.
+                    if (!exchange.request().header("content-type").startsWith("application/json")) {
+                        throw ApiErrors.of(
+                                StatusReason.UNSUPPORTED_MEDIA_TYPE, "the body must be JSON");
+                    }
+                    if (!isWritable()) {
+                        throw Admissions.conflict("this gateway is read-only");
+                    }
+                    return route.answer(exchange);
+                });
+    }
+
+    private Record forApplicant(Exchange exchange, JoinStep step) throws IOException {
+        JoinToken token =
+                exchange.request()
+                        .credentials()
+                        .bearerToken()
+                        .flatMap(JoinToken::parse)
+                        .filter(_ -> local.isPresent())
+                        .orElseThrow(Admissions::unknownToken);
+        if (!applicants.tryAcquire()) {
+            throw ApiErrors.of(StatusReason.SERVICE_UNAVAILABLE, "too many machines are joining");
+        }
+        try {
+            admissions().authenticate(token);
+            Application applicant = body(exchange, Application.class);
+            if (!MachineSettings.isName(applicant.name())) {
+                throw invalid("the name is malformed");
+            }
+            return step.take(admissions(), token, applicant);
+        } finally {
+            applicants.release();
+        }
+    }
+
+    private Admissions admissions() throws IOException {
+        Optional<String> obstacle = context.whySingle();
+        if (obstacle.isPresent()) {
+            throw Admissions.conflict("no machine can join or leave: " + obstacle.get());
+        }
+        return new Admissions(context, local());
+    }
+
+    private synchronized LocalMachine local() throws IOException {
+        if (local.isEmpty()) {
+            local = Optional.of(closer.add(new LocalMachine(context)));
+        }
+        return local.orElseThrow();
+    }
+
+    private boolean isWritable() {
+        return context.settings().api().activity().writable();
+    }
+
+    private static Handler handler(String method, Route route) {
+        return exchange -> {
+            if (!exchange.request().method().equals(method)) {
+                throw ApiErrors.of(StatusReason.METHOD_NOT_ALLOWED, "this path takes " + method);
+            }
+            try {
+                byte[] body = RecordJson.write(route.answer(exchange)).getBytes(UTF_8);
+                return Reply.json(Reply.OK, body).with("cache-control", "no-store");
+            } catch (StoreException e) {
+                throw ApiErrors.of(
+                        StatusReason.SERVICE_UNAVAILABLE,
+                        "the store has not confirmed the request (%s); see 'leme status'"
+                                .formatted(e.text()));
+            } catch (IOException | PkiException e) {
+                throw ApiErrors.of(StatusReason.INTERNAL_ERROR, String.valueOf(e.getMessage()));
+            }
+        };
+    }
+
+    private static <T extends Record> T body(Exchange exchange, Class<T> type) {
+        try {
+            return RecordJson.read(
+                    new String(exchange.request().body().get(), UTF_8), type, "the request");
+        } catch (IOException malformed) {
+            throw invalid(String.valueOf(malformed.getMessage()));
+        }
+    }
+
+    private static Duration lifetime(long seconds) {
+        if (seconds < 1 || seconds > MAX_LIFETIME.toSeconds()) {
+            throw invalid("the lifetime must be from one second to ten years");
+        }
+        return Duration.ofSeconds(seconds);
+    }
+
+    private static ApiException invalid(String message) {
+        return ApiErrors.of(StatusReason.BAD_REQUEST, message);
+    }
+
+    @Override
+    public void close() {
+        closer.close();
+    }
+}

@@ -1,0 +1,167 @@
+package io.leme.launcher.machine;
+
+import io.leme.common.cli.UsageException;
+import io.leme.gateway.server.AdvertisedAddress;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.JoinOptions;
+import io.leme.launcher.flag.MachineSettings;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.machine.JoinProtocol.Application;
+import io.leme.launcher.machine.JoinProtocol.CheckResult;
+import io.leme.launcher.machine.JoinProtocol.Sealed;
+import io.leme.launcher.machine.JoinProtocol.Welcome;
+import io.leme.machinery.pki.AtomicFiles;
+import io.leme.machinery.pki.PemFiles;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/// Makes a data directory that of a new member: gets the cluster's settings and keys for a token.
+/// It changes nothing before all checks have passed, and can be repeated after a crash.
+///
+/// @param portCheck throws if a port is taken
+public record Join(
+        JoinOptions options,
+        MachineFiles files,
+        InstantSource clock,
+        Consumer<JoinOptions.Place> portCheck) {
+    /// Leaves room for a number.
+    private static final int MAX_DEFAULT_NAME_CHARS = 60;
+
+    /// The caller holds the lock of the directory.
+    ///
+    /// @throws StartupException if the machine can't join
+    public void run(URI gateway) throws IOException, InterruptedException {
+        Optional<String> text = options.token();
+        Optional<MachineFiles.Saved> saved = files.saved().filter(_ -> !files.isJoining());
+        if (saved.isPresent() && text.isEmpty()) {
+            return;
+        }
+        if (text.isEmpty()) {
+            throw new UsageException("--join needs --token, or a --token-file that exists");
+        }
+        JoinToken token =
+                JoinToken.parse(text.get())
+                        .orElseThrow(() ->
+                                new UsageException(
+                                        "the token is not one that 'leme member invite' prints"));
+        if (saved.filter(each -> each.token().equals(token.digest())).isEmpty()) {
+            requireUnusedDirectory(token);
+            join(JoinClient.connect(gateway, token, clock));
+        }
+    }
+
+    private void requireUnusedDirectory(JoinToken token) throws IOException {
+        UpDataDirectory data = files.data();
+        List<Path> allowed =
+                new ArrayList<>(
+                        List.of(data.lock(), data.cluster(), data.root().resolve("lost+found")));
+        options.tokenFile().ifPresent(allowed::add);
+        Path authority = data.keys().resolve("ca.crt");
+        if (files.isJoining()
+                && (Files.notExists(authority)
+                        || token.pinnedAmong(PemFiles.certificates(authority)).isPresent())) {
+            allowed.add(data.keys());
+        }
+        try (Stream<Path> entries = Files.list(data.root())) {
+            if (!entries.allMatch(each -> allowed.contains(each) || each.toFile().isHidden())) {
+                String content =
+                        files.saved()
+                                .map(each -> "the data of member " + each.name())
+                                .orElse("other data");
+                throw new StartupException(
+                        "%s holds %s; a new member needs an empty --data-dir"
+                                .formatted(data.root(), content));
+            }
+        }
+    }
+
+    private void join(JoinClient client) throws IOException, InterruptedException {
+        JoinOptions.Place place = options.place(client.routedAddress());
+        portCheck.accept(place);
+        MachineKey key = files.key().orElseGet(MachineKey::create);
+        var applicant =
+                new Application(
+                        options.name().orElseGet(Join::hostName),
+                        options.name().isPresent(),
+                        AdvertisedAddress.url(place.address(), place.peerPort()),
+                        key.publicKey());
+        try (var _ = PeerPorts.announce(place.bindAddress(), place.peerPort(), key.publicKey())) {
+            for (String peer :
+                    client.post(JoinProtocol.CHECK, applicant, CheckResult.class).peerUrls()) {
+                if (!PeerPorts.isOpen(peer)) {
+                    throw new StartupException(
+                            "this machine can't reach the member at " + peer + "; open that port");
+                }
+            }
+        }
+        String sealed = apply(client, applicant, key).welcome();
+        install(
+                RecordJson.read(key.open(sealed), Welcome.class, "the cluster's answer"),
+                applicant,
+                client.token());
+    }
+
+    private Sealed apply(JoinClient client, Application applicant, MachineKey key)
+            throws IOException, InterruptedException {
+        boolean first = Files.notExists(files.data().cluster());
+        files.beginJoin();
+        files.save(key);
+        try {
+            return client.post(JoinProtocol.JOIN, applicant, Sealed.class);
+        } catch (StartupException refused) {
+            if (first) {
+                files.cancelJoin();
+            }
+            throw refused;
+        } catch (IOException unknown) {
+            throw new IOException(unknown.getMessage() + "; repeat this command", unknown);
+        }
+    }
+
+    private void install(Welcome welcome, Application applicant, JoinToken token)
+            throws IOException {
+        files.install(welcome.keys());
+        if (!welcome.encryption().isEmpty()) {
+            AtomicFiles.writeSecret(files.data().encryption(), welcome.encryption());
+            AtomicFiles.syncFolder(files.data().keys());
+        }
+        Map<String, String> paths = new TreeMap<>();
+        welcome.files()
+                .forEach((flag, content) -> paths.put(flag, files.saveInherited(flag, content)));
+        SavedFlags flags =
+                options.saved(welcome.name(), new SavedFlags(Map.of(), welcome.flags(), paths));
+        files.save(
+                new MachineFiles.Saved(
+                        welcome.name(),
+                        applicant.peerUrl(),
+                        token.digest(),
+                        welcome.peers(),
+                        flags));
+        files.endJoin();
+    }
+
+    private static String hostName() {
+        try {
+            String name = InetAddress.getLocalHost().getHostName().toLowerCase(Locale.ROOT);
+            return MachineSettings.isName(name) && name.length() <= MAX_DEFAULT_NAME_CHARS
+                    ? name
+                    : "leme";
+        } catch (UnknownHostException _) {
+            return "leme";
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package io.leme.launcher.machine;
+
+import io.leme.client.LemeClient;
+import io.leme.client.error.StoreException;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.Compare;
+import io.leme.client.kv.KeyValue;
+import io.leme.client.kv.Operation;
+import io.leme.client.kv.Txn;
+import io.leme.client.maintenance.Member;
+import io.leme.common.digest.Digests;
+import io.leme.common.lifecycle.Closer;
+import io.leme.launcher.flag.MachineSettings;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.machine.ClusterRecord.Machine;
+import io.leme.launcher.machine.ClusterRecord.Offer;
+import io.leme.launcher.machine.ClusterRecord.Report;
+import io.leme.machinery.pki.ClusterKeys;
+import io.leme.machinery.workqueue.PeriodicTask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// This machine's part in its cluster: it keeps its entry in the [ClusterRecord] and its own files
+/// current, and installs the keys that are published for it.
+///
+/// Threads: any.
+final class LocalMachine implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalMachine.class);
+    private static final ByteSequence RECORD = ByteSequence.utf8("leme/cluster");
+    private static final Duration ROUND = Duration.ofSeconds(1);
+
+    /// New keys count as used after so many rounds, in which the servers read their files again.
+    private static final int RELOAD_ROUNDS = 5;
+
+    private final MachineContext context;
+    private final MachineFiles files;
+    private final MachineKey key;
+    private final Closer closer = new Closer();
+    private final LemeClient client;
+    private volatile ClusterKeys keys;
+    private volatile Report report;
+    private volatile ClusterRecord known = ClusterRecord.EMPTY;
+    private int roundsToReload;
+    private List<Member> savedMembers = List.of();
+
+    /// Computes the next record. It may be called several times.
+    interface Change {
+        ClusterRecord apply(ClusterRecord record) throws IOException;
+    }
+
+    LocalMachine(MachineContext context) throws IOException {
+        this.context = context;
+        this.files = new MachineFiles(context.settings().data());
+        this.keys = context.keys().shared();
+        this.report = new Report(context.gatewayUrl(), keys.generation(), settingDigests());
+        this.key = files.key().orElseGet(MachineKey::create);
+        if (files.key().isEmpty()) {
+            files.save(key);
+        }
+        this.client = closer.add(context.store().get());
+        closer.add(PeriodicTask.start("cluster", ROUND, this::round));
+    }
+
+    ClusterKeys keys() {
+        return keys;
+    }
+
+    /// The record as it was read last, which needs no quorum.
+    ClusterRecord known() {
+        return known;
+    }
+
+    List<Member> members() {
+        return client.maintenance().members(/* linearizable= */ true);
+    }
+
+    /// Adds a member unless there is one at this URL. The store gives it its vote.
+    void addMember(String peerUrl) throws IOException {
+        List<String> urls = new ArrayList<>(peerUrls());
+        if (!urls.contains(peerUrl)) {
+            urls.add(peerUrl);
+            remember(urls);
+            var _ = client.cluster().add(List.of(peerUrl), /* learner= */ false);
+        }
+    }
+
+    void removeMember(Member member) {
+        client.cluster().remove(member.id());
+    }
+
+    List<String> peerUrls() {
+        return members().stream().flatMap(member -> member.peerUrls().stream()).toList();
+    }
+
+    ClusterRecord read() throws IOException {
+        return update(record -> record);
+    }
+
+    /// Changes the record, after it has been cleared of removed members and got this machine's
+    /// entry.
+    ClusterRecord update(Change change) throws IOException {
+        while (true) {
+            Optional<KeyValue> stored = client.kv().get(RECORD).first();
+            ClusterRecord old =
+                    stored.isEmpty()
+                            ? ClusterRecord.EMPTY
+                            : RecordJson.read(
+                                    stored.get().value().toUtf8(),
+                                    ClusterRecord.class,
+                                    RECORD.toUtf8());
+            // After the record, so that every machine that had started by then is listed.
+            List<String> urls = peerUrls();
+            ClusterRecord next = change.apply(withSelf(old, urls));
+            if (next.equals(old) || swap(stored.map(KeyValue::modRevision).orElse(0L), next)) {
+                known = next;
+                return next;
+            }
+        }
+    }
+
+    private boolean swap(long revision, ClusterRecord next) throws IOException {
+        var put = Operation.put(RECORD, ByteSequence.utf8(RecordJson.write(next)));
+        return client.kv()
+                .txn(Txn.when(Compare.unchangedSince(RECORD, revision)).then(put))
+                .succeeded();
+    }
+
+    private ClusterRecord withSelf(ClusterRecord record, List<String> memberUrls) {
+        String name = context.settings().machine().name();
+        return record.without(each -> each.hasStarted() && !memberUrls.contains(each.peerUrl()))
+                .without(each -> isSelf(each) || each.peerUrl().equals(context.peerUrl()))
+                .with(
+                        new Machine(
+                                name,
+                                context.peerUrl(),
+                                key.publicKey(),
+                                "",
+                                report,
+                                offerIn(record)));
+    }
+
+    private boolean isSelf(Machine machine) {
+        return machine.publicKey().equals(key.publicKey());
+    }
+
+    private Offer offerIn(ClusterRecord record) {
+        return record.find(this::isSelf).map(Machine::offer).orElse(Offer.NONE);
+    }
+
+    private void round() throws IOException {
+        roundsToReload = Math.max(0, roundsToReload - 1);
+        long used = roundsToReload == 0 ? keys.generation() : report.keyGeneration();
+        report = new Report(context.gatewayUrl(), used, settingDigests());
+        try {
+            Offer offer = offerIn(read());
+            if (offer.generation() > keys.generation()) {
+                var next =
+                        RecordJson.read(
+                                key.open(offer.sealed()), ClusterKeys.class, "an offer of keys");
+                context.keys().replace(() -> files.install(next));
+                keys = next;
+                roundsToReload = RELOAD_ROUNDS;
+                LOG.info("Installed the cluster's {}", next);
+            }
+            List<Member> members = members();
+            remember(members.stream().flatMap(each -> each.peerUrls().stream()).toList());
+            if (!members.equals(savedMembers)) {
+                files.saveClientUrls(
+                        members.stream().flatMap(each -> each.clientUrls().stream()).toList());
+                savedMembers = members;
+            }
+        } catch (StoreException unavailable) {
+            // The member and the gateway report an outage.
+            LOG.debug("The cluster's record can't be read", unavailable);
+        }
+    }
+
+    private synchronized void remember(List<String> memberUrls) throws IOException {
+        MachineSettings machine = context.settings().machine();
+        List<String> peers =
+                memberUrls.stream().filter(url -> !url.equals(context.peerUrl())).toList();
+        Optional<MachineFiles.Saved> old = files.saved();
+        if (context.whySingle().isPresent() || (old.isEmpty() && peers.isEmpty())) {
+            return;
+        }
+        String token = old.map(MachineFiles.Saved::token).orElse("");
+        var next =
+                new MachineFiles.Saved(
+                        machine.name(), context.peerUrl(), token, peers, machine.flags());
+        if (!old.equals(Optional.of(next))) {
+            files.save(next);
+        }
+    }
+
+    private Map<String, String> settingDigests() throws IOException {
+        UpDataDirectory data = context.settings().data();
+        SavedFlags flags = context.settings().machine().flags();
+        Map<String, String> digests = new TreeMap<>();
+        flags.shared()
+                .forEach((flag, values) ->
+                        digests.put(flag, Digests.sha256Hex(String.join(",", values))));
+        Map<String, String> paths = new TreeMap<>(flags.files());
+        paths.put("pki/encryption.yaml", data.encryption().toString());
+        for (Map.Entry<String, String> path : paths.entrySet()) {
+            Path file = data.root().resolve(path.getValue());
+            if (Files.isRegularFile(file)) {
+                digests.put(path.getKey(), Digests.sha256Hex(Files.readAllBytes(file)));
+            }
+        }
+        return digests;
+    }
+
+    @Override
+    public void close() {
+        closer.close();
+    }
+}

@@ -1,0 +1,86 @@
+package io.leme.launcher.machine;
+
+import io.leme.client.LemeClient;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.ClusterKeys;
+import io.leme.machinery.workqueue.PeriodicTask;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What a running `leme up` provides to this package.
+///
+/// @param gatewayPort the one that was opened
+/// @param store opens a client that may write
+public record MachineContext(
+        UpSettings settings,
+        int gatewayPort,
+        Keys keys,
+        Supplier<LemeClient> store,
+        InstantSource clock,
+        SecureRandom random) {
+    /// The keys of this machine.
+    public interface Keys {
+        /// Reads the keys that all machines share, and creates those that no start has needed.
+        ClusterKeys shared() throws IOException;
+
+        /// Runs a task that replaces the shared keys, and renews all that depends on them.
+        void replace(PeriodicTask.Task task) throws IOException;
+
+        /// A kubeconfig with a new certificate that only gateways accept.
+        String kubeconfig(String server, CertificateProfile user, Duration validity)
+                throws IOException;
+    }
+
+    String gatewayUrl() {
+        return settings.advertisedUrl(gatewayPort);
+    }
+
+    /// That of the load balancer if there is one, or else [#gatewayUrl].
+    String clusterUrl() {
+        return settings.machine()
+                .loadBalancer()
+                .map(host -> "https://" + (host.contains(":") ? host : host + ":" + gatewayPort))
+                .orElseGet(this::gatewayUrl);
+    }
+
+    String peerUrl() {
+        return settings.advertisedUrl(settings.peerPort());
+    }
+
+    Path authority() {
+        return settings.data().keys().resolve("ca.crt");
+    }
+
+    boolean hasLocalMembers() {
+        return Files.exists(settings.data().members());
+    }
+
+    /// Why no other machine can join.
+    Optional<String> whySingle() {
+        if (hasLocalMembers()) {
+            return Optional.of("the members of 'leme up --members' are fixed, and on one machine");
+        }
+        if (Files.exists(settings.data().backupMarker())) {
+            return Optional.of(
+                    "this is a copy from --from; use 'leme snapshot restore --up-data-dir'");
+        }
+        Optional<String> flag = settings.machine().singleMachineFlag();
+        if (flag.isPresent()) {
+            return Optional.of("start 'leme up' again without " + flag.get());
+        }
+        if (settings.machine().address().isEmpty()) {
+            return Optional.of(
+                    "start 'leme up' again with a --bind-address that other machines reach");
+        }
+        return settings.peerPort() == 0
+                ? Optional.of("start 'leme up' again with a fixed --peer-port")
+                : Optional.empty();
+    }
+}

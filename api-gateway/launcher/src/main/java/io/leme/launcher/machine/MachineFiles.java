@@ -1,0 +1,111 @@
+package io.leme.launcher.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.machinery.pki.AtomicFiles;
+import io.leme.machinery.pki.ClusterKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// The files in `cluster/` of a data directory. Each is durable when it has been written.
+public record MachineFiles(UpDataDirectory data) {
+    private static final String MACHINE = "machine.json";
+    private static final String KEY = "machine.key";
+    private static final String JOINING = "joining";
+    private static final String INCOMING_KEYS = "incoming-keys.json";
+
+    /// What a machine needs for a start without flags. It exists once there has been a second one.
+    ///
+    /// @param token digest of the token with which it has joined; empty for the first machine
+    /// @param peers the peer URLs of the other members
+    public record Saved(
+            String name, String peerUrl, String token, List<String> peers, SavedFlags flags) {}
+
+    public Optional<Saved> saved() throws IOException {
+        return read(MACHINE, Saved.class);
+    }
+
+    void save(Saved saved) throws IOException {
+        write(MACHINE, RecordJson.write(saved));
+    }
+
+    /// Lets `leme status` find the other members while this one is down.
+    void saveClientUrls(List<String> urls) {
+        write("client-urls", String.join("\n", urls) + "\n");
+    }
+
+    Optional<MachineKey> key() throws IOException {
+        return read(KEY, MachineKey.class);
+    }
+
+    void save(MachineKey key) throws IOException {
+        write(KEY, RecordJson.write(key));
+    }
+
+    /// Whether a join has begun, and the cluster may know of it.
+    public boolean isJoining() {
+        return Files.exists(data.cluster().resolve(JOINING));
+    }
+
+    void beginJoin() {
+        write(JOINING, "");
+    }
+
+    void endJoin() throws IOException {
+        delete(JOINING);
+    }
+
+    /// Takes back a join that the cluster has refused.
+    void cancelJoin() throws IOException {
+        delete(KEY);
+        delete(JOINING);
+        Files.delete(data.cluster());
+    }
+
+    /// Stores the file of an inherited flag, and returns its path in the data directory.
+    String saveInherited(String flag, byte[] content) {
+        String name = "inherited" + flag.substring(1).replaceAll("[^a-z0-9]", "-");
+        AtomicFiles.writeSecret(data.cluster().resolve(name), content);
+        return data.root().relativize(data.cluster().resolve(name)).toString();
+    }
+
+    /// Replaces the shared keys, all or none.
+    void install(ClusterKeys keys) throws IOException {
+        write(INCOMING_KEYS, RecordJson.write(keys));
+        finishInstallation();
+    }
+
+    /// Has to be called before a start reads any key.
+    public void finishInstallation() throws IOException {
+        Optional<ClusterKeys> incoming = read(INCOMING_KEYS, ClusterKeys.class);
+        if (incoming.isPresent()) {
+            incoming.get().writeTo(data.keys());
+            delete(INCOMING_KEYS);
+        }
+    }
+
+    private <T extends Record> Optional<T> read(String name, Class<T> type) throws IOException {
+        Path file = data.cluster().resolve(name);
+        return Files.exists(file)
+                ? Optional.of(
+                        RecordJson.read(new String(Files.readAllBytes(file), UTF_8), type, file))
+                : Optional.empty();
+    }
+
+    private void write(String name, String text) {
+        AtomicFiles.createFolder(data.cluster());
+        AtomicFiles.writeSecret(data.cluster().resolve(name), text);
+        AtomicFiles.syncFolder(data.cluster());
+        AtomicFiles.syncFolder(data.root());
+    }
+
+    private void delete(String name) throws IOException {
+        Files.deleteIfExists(data.cluster().resolve(name));
+        AtomicFiles.syncFolder(data.cluster());
+    }
+}

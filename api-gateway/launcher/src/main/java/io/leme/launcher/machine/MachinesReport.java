@@ -1,0 +1,67 @@
+package io.leme.launcher.machine;
+
+import io.leme.launcher.machine.ClusterRecord.Machine;
+import io.leme.machinery.pki.ClusterKeys.Phase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What `leme status` can learn only from `leme up`.
+///
+/// @param local whether the members are those of `--members`
+record MachinesReport(boolean local, List<Entry> machines, List<Finding> problems) {
+    /// A machine that has started, with the URL of its gateway.
+    record Entry(String name, String gateway) {}
+
+    /// Something that needs attention.
+    record Finding(String problem, String remedy) {}
+
+    static MachinesReport of(boolean local, ClusterRecord record, Phase phase) {
+        List<Machine> started = record.machines().stream().filter(Machine::hasStarted).toList();
+        List<Finding> problems = new ArrayList<>();
+        for (Machine machine : record.machines()) {
+            if (!machine.hasStarted()) {
+                problems.add(
+                        new Finding(
+                                machine.name() + " has not finished joining.",
+                                "Repeat its 'leme up --join', or run 'leme member remove %s'."
+                                        .formatted(machine.name())));
+            } else if (!differences(started.getFirst(), machine).isEmpty()) {
+                problems.add(
+                        new Finding(
+                                "%s and %s differ in %s."
+                                        .formatted(
+                                                started.getFirst().name(),
+                                                machine.name(),
+                                                differences(started.getFirst(), machine)),
+                                "Start 'leme up' with the same flags and files on both."));
+            }
+        }
+        if (phase != Phase.NO_REPLACEMENT) {
+            problems.add(
+                    new Finding(
+                            "The CA is being replaced, and the old one is still trusted.",
+                            phase == Phase.OLD_KEYS_SIGN
+                                    ? "Run 'leme ca replace' again."
+                                    : "Give all clients new credentials, then run 'leme ca finish'."));
+        }
+        return new MachinesReport(
+                local,
+                started.stream()
+                        .map(each -> new Entry(each.name(), each.report().gateway()))
+                        .toList(),
+                problems);
+    }
+
+    private static String differences(Machine one, Machine other) {
+        Map<String, String> first = one.report().settings();
+        Map<String, String> second = other.report().settings();
+        return Stream.concat(first.keySet().stream(), second.keySet().stream())
+                .distinct()
+                .filter(name -> !Objects.equals(first.get(name), second.get(name)))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,90 @@
+package io.leme.launcher.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.leme.machinery.pki.ClientTls;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Optional;
+import javax.net.ssl.SSLSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks the paths between peer ports before a member depends on them.
+final class PeerPorts {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerPorts.class);
+    private static final int TIMEOUT_MILLIS = 3000;
+
+    private PeerPorts() {}
+
+    private interface Check {
+        boolean passes(Socket socket) throws IOException, GeneralSecurityException;
+    }
+
+    /// Opens a port that sends a text on each connection, until the result is closed.
+    static Closeable announce(String host, int port, String text) throws IOException {
+        var server = new ServerSocket(port, 0, InetAddress.getByName(host));
+        Thread.ofPlatform()
+                .daemon()
+                .name("peer-port-check")
+                .start(() -> {
+                    while (!server.isClosed()) {
+                        try (Socket socket = server.accept()) {
+                            socket.getOutputStream().write(text.getBytes(UTF_8));
+                        } catch (IOException e) {
+                            LOG.debug("A check of the peer port has ended", e);
+                        }
+                    }
+                });
+        return server;
+    }
+
+    /// Whether the URL leads to the port of [#announce], and not to another machine.
+    static boolean announces(String url, String text) {
+        byte[] expected = text.getBytes(UTF_8);
+        return check(
+                url,
+                socket ->
+                        Arrays.equals(
+                                expected, socket.getInputStream().readNBytes(expected.length)));
+    }
+
+    static boolean isOpen(String url) {
+        return check(url, _ -> true);
+    }
+
+    /// Unlike [#isOpen], this is false for a forwarded port with no server behind it.
+    static boolean speaksTls(String url) {
+        return check(
+                url,
+                socket -> {
+                    var factory = ClientTls.trustingAll(Optional.empty()).getSocketFactory();
+                    try (var tls =
+                            (SSLSocket) factory.createSocket(socket, "", socket.getPort(), true)) {
+                        tls.startHandshake();
+                        return true;
+                    }
+                });
+    }
+
+    private static boolean check(String url, Check check) {
+        try (var socket = new Socket(Proxy.NO_PROXY)) {
+            URI parsed = URI.create(url);
+            socket.connect(
+                    new InetSocketAddress(parsed.getHost(), parsed.getPort()), TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            return check.passes(socket);
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            LOG.debug("{} does not answer", url, e);
+            return false;
+        }
+    }
+}

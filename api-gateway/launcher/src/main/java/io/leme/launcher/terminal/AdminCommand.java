@@ -1,0 +1,132 @@
+package io.leme.launcher.terminal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.cli.CommandLine;
+import io.leme.launcher.terminal.api.ApiPath;
+import io.leme.launcher.terminal.api.ClusterConnection;
+import io.leme.launcher.terminal.api.RefusedRequest;
+import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.text.Printable;
+import io.leme.launcher.terminal.text.Terminal;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.stream.Collectors;
+
+/// `leme member`, `leme ca` and `leme kubeconfig`. Results go to the output, and advice to the
+/// errors.
+final class AdminCommand extends ApiCommand {
+    private static final int MAX_WAITED_SECONDS = 90;
+
+    AdminCommand(CommandLine line) {
+        super(line);
+    }
+
+    @Override
+    void run(Terminal terminal, ClusterConnection api) throws InterruptedException {
+        ObjectNode body = JsonNodeFactory.instance.objectNode();
+        switch (line.command().name()) {
+            case "member invite" -> invite(terminal, post(api, "invitations", withLifetime(body)));
+            case "member remove" -> {
+                String name = line.operands().getFirst();
+                var _ = post(api, "removals", body.put("name", name));
+                terminal.out().line(Printable.of("Removed " + name + "."));
+                terminal.note(
+                        "Its disk has the cluster's keys: wipe it, or run 'leme ca replace'.");
+            }
+            case "kubeconfig" -> {
+                withLifetime(body)
+                        .put("name", line.operands().getFirst())
+                        .put("server", line.text("--server"));
+                line.all("--group").forEach(body.putArray("groups")::add);
+                post(api, "kubeconfigs", body)
+                        .path("kubeconfig")
+                        .asText()
+                        .lines()
+                        .forEach(each -> terminal.out().line(Printable.of(each)));
+            }
+            case "ca replace" -> {
+                awaitMachines(terminal, api, "ca/replace");
+                terminal.out().line("The new CA is in use, and the old one is still trusted.");
+                terminal.note("Give all clients new credentials, then run 'leme ca finish'.");
+            }
+            case "ca finish" -> {
+                if (!line.isOn("--yes")) {
+                    terminal.note(
+                            "All credentials from before 'leme ca replace' will stop working.");
+                    Confirmation.ask(terminal, "Use --yes.");
+                }
+                awaitMachines(terminal, api, "ca/finish");
+                terminal.out().line("Only the current CA is trusted.");
+            }
+            default -> throw new IllegalStateException(line.command().name());
+        }
+    }
+
+    private ObjectNode withLifetime(ObjectNode body) {
+        return body.put("ttlSeconds", line.period("--ttl").toSeconds());
+    }
+
+    private void invite(Terminal terminal, ObjectNode invitation) {
+        String token = invitation.path("token").asText();
+        String flag = "--token " + token;
+        if (line.isGiven("--token-file")) {
+            Path file = terminal.directory().resolve(line.text("--token-file"));
+            try {
+                Files.writeString(
+                        Files.createFile(
+                                file,
+                                PosixFilePermissions.asFileAttribute(
+                                        PosixFilePermissions.fromString("rw-------"))),
+                        token + "\n");
+            } catch (IOException _) {
+                throw new TerminalFailure(file + " exists, or can't be written");
+            }
+            flag = "--token-file " + line.text("--token-file");
+        }
+        terminal.out()
+                .line(
+                        Printable.of(
+                                "leme up --join " + invitation.path("url").asText() + " " + flag));
+    }
+
+    private static void awaitMachines(Terminal terminal, ClusterConnection api, String path)
+            throws InterruptedException {
+        String shown = "";
+        for (int waited = 0; waited < MAX_WAITED_SECONDS; waited++) {
+            String names =
+                    post(api, path, JsonNodeFactory.instance.objectNode())
+                            .path("waitingFor")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .collect(Collectors.joining(", "));
+            if (names.isEmpty()) {
+                return;
+            }
+            if (!names.equals(shown)) {
+                terminal.note("waiting for " + names + " ...");
+                shown = names;
+            }
+            Thread.sleep(Duration.ofSeconds(1));
+        }
+        throw new TerminalFailure(
+                "the keys have not reached " + shown,
+                "Start or remove the machines that are down, and repeat this command.");
+    }
+
+    private static ObjectNode post(ClusterConnection api, String path, ObjectNode body) {
+        try {
+            return api.post(new ApiPath("/leme/cluster/" + path), body);
+        } catch (RefusedRequest refused) {
+            throw refused.code() == HttpURLConnection.HTTP_NOT_FOUND
+                    ? new TerminalFailure(
+                            api.server() + " is not a 'leme up' that has this command")
+                    : refused;
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package io.leme.launcher.cli;
+
+import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.fixtures.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.common.lifecycle.Closer;
+import io.leme.launcher.process.SharedKeys;
+import io.leme.machinery.pki.PemFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("cluster")
+class SeveralMachinesTest {
+    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+
+    private final Closer closer = new Closer();
+    @TempDir Path folder;
+
+    @AfterEach
+    void stop() {
+        closer.close();
+    }
+
+    private TestMachine machine(String name) {
+        return closer.add(new TestMachine(folder.resolve(name)));
+    }
+
+    private static void write(TestMachine machine, String name) throws Exception {
+        machine.send("POST", SECRETS, "{\"metadata\":{\"name\":\"" + name + "\"}}");
+    }
+
+    @Test
+    void theFirstMachineIsReplacedAndThenTheKeysThatItHad() throws Exception {
+        TestMachine a =
+                machine("a").found("--name=a", "--encrypt-secrets", "--tls-san=api.example");
+        write(a, "old");
+        String stolen = a.kubeconfig();
+        TestMachine b = machine("b");
+        TestMachine c = machine("c");
+        try (var threads = Executors.newFixedThreadPool(2)) {
+            var other = threads.submit(() -> b.join(a.invite(), "--name=b"));
+            c.join(a.invite(), "--name=c");
+            other.get();
+        }
+        assertEventually(() -> assertThat(b.votes()).containsExactly(true, true, true));
+
+        a.close();
+        assertEventually(
+                () -> assertThat(b.leme().failure("member remove c")).contains("lose its quorum"));
+        b.leme().output("member remove a");
+        TestMachine d = machine("d").join(c.invite(), "--name=a");
+        assertEventually(() -> assertThat(d.votes()).containsExactly(true, true, true));
+        assertThat(
+                        PemFiles.certificates(d.data.resolve("pki/server.crt"))
+                                .getFirst()
+                                .getSubjectAlternativeNames())
+                .contains(List.of(2, "api.example"));
+
+        whileWriting(d, () -> b.leme().output("ca replace"));
+        assertThat(d.sendAs(stolen, "GET", SECRETS + "/old", "").statusCode()).isEqualTo(200);
+        String renewed = c.leme().output("kubeconfig root --group system:masters");
+        whileWriting(d, () -> c.leme().output("ca finish --yes"));
+        for (TestMachine each : List.of(b, c, d)) {
+            assertThat(each.sendAs(stolen, "GET", SECRETS, "").statusCode()).isEqualTo(401);
+            assertThat(each.sendAs(renewed, "GET", SECRETS + "/old", "").statusCode())
+                    .isEqualTo(200);
+        }
+
+        b.leme().output("member remove b");
+        eventually(b::isStopped);
+        assertEventually(() -> assertThat(d.votes()).containsExactly(false, true));
+    }
+
+    private static void whileWriting(TestMachine machine, Runnable command) throws Exception {
+        var done = CompletableFuture.runAsync(command, Thread.ofPlatform()::start);
+        while (!done.thenApply(_ -> true)
+                .completeOnTimeout(false, 200, TimeUnit.MILLISECONDS)
+                .join()) {
+            machine.send("POST", SECRETS, "{\"metadata\":{\"generateName\":\"s\"}}");
+        }
+    }
+
+    @Test
+    void anInterruptedJoinIsRepeatedAndTheLearnerSurvivesTheLossOfTheVoter() throws Exception {
+        TestMachine a = machine("a");
+        SharedKeys.in(a.data.resolve("pki"));
+        a.start(a.ports(), "--peer-port=0");
+        assertThat(a.leme().failure("member invite")).contains("--bind-address");
+        a.close();
+        Path tokens = Files.writeString(folder.resolve("tokens.csv"), "secret,bob,1\n");
+        String invitation = a.found("--token-auth-file=" + tokens).invite();
+        TestMachine b = machine("b");
+        for (String file : List.of("machine.key", "incoming-keys.json", "machine.json")) {
+            Path obstacle = Files.createDirectories(b.data.resolve("cluster/" + file + ".new/x"));
+            assertThatThrownBy(() -> b.join(invitation)).hasMessageContaining(file);
+            assertThatThrownBy(() -> b.start(b.ports())).hasMessageContaining("finished joining");
+            write(a, file);
+            Files.delete(obstacle);
+        }
+        assertThatThrownBy(() -> machine("c").join(invitation)).hasMessageContaining("used");
+
+        write(b.join(invitation), "joined");
+        assertThat(b.votes()).containsExactly(false, true);
+        assertThat(b.data.resolve("cluster/inherited-token-auth-file"))
+                .hasSameTextualContentAs(tokens);
+        assertCloneIsRefused(b);
+        b.close();
+        write(a, "alone");
+        b.start("").send("GET", SECRETS + "/alone", "");
+
+        a.close();
+        b.close();
+        b.start("--force-new-cluster").send("GET", SECRETS + "/alone", "");
+        write(machine("c").join(b.invite(), "--name=leme"), "regrown");
+    }
+
+    private void assertCloneIsRefused(TestMachine original) throws IOException {
+        TestMachine clone = machine("clone");
+        Files.createDirectories(clone.data.resolve("store"));
+        Path copy = Files.createDirectories(clone.data.resolve("cluster"));
+        for (String file : List.of("machine.json", "inherited-token-auth-file")) {
+            Files.copy(original.data.resolve("cluster").resolve(file), copy.resolve(file));
+        }
+
+        assertThatThrownBy(() -> clone.start("")).hasMessageContaining("running already");
+        assertThatThrownBy(() -> clone.start(clone.ports())).hasMessageContaining("no new member");
+        assertThatThrownBy(() -> clone.join(original.invite()))
+                .hasMessageContaining("data of member");
+    }
+}

@@ -1,0 +1,118 @@
+package io.leme.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.client.LemeClient;
+import io.leme.client.config.TlsMaterial;
+import io.leme.common.lifecycle.Closer;
+import io.leme.fixtures.FreePorts;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.process.RawClient;
+import io.leme.launcher.process.SharedKeys;
+import io.leme.launcher.terminal.TestTerminal;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A machine of a cluster, as a `leme up` in this process with ports of its own.
+final class TestMachine implements AutoCloseable {
+    final Path data;
+    final int gatewayPort = FreePorts.take();
+    final int clientPort = FreePorts.take();
+    final int peerPort = FreePorts.take();
+    private Closer running = new Closer();
+
+    TestMachine(Path data) {
+        this.data = data;
+    }
+
+    TestMachine found(String... flags) throws Exception {
+        SharedKeys.in(data.resolve("pki"));
+        return start("--bind-address=127.0.0.1 " + ports(), flags);
+    }
+
+    /// @param invitation as `leme member invite` prints it
+    TestMachine join(String invitation, String... flags) throws Exception {
+        return start(invitation.replace("leme up ", "") + " " + ports(), flags);
+    }
+
+    TestMachine start(String words, String... flags) throws Exception {
+        List<String> all = new ArrayList<>(List.of(words.split(" ")));
+        all.remove("");
+        all.add("--data-dir=" + data);
+        all.addAll(List.of(flags));
+        var out = new PrintStream(OutputStream.nullOutputStream());
+        new UpCommand(out, out, closer -> running = closer).run(UpSettings.commandLine(all));
+        return this;
+    }
+
+    String ports() {
+        return "--secure-port=%d --client-port=%d --peer-port=%d"
+                .formatted(gatewayPort, clientPort, peerPort);
+    }
+
+    TestTerminal leme() {
+        return new TestTerminal(data.getParent()).with("KUBECONFIG", data.resolve("kubeconfig"));
+    }
+
+    String invite() {
+        return leme().output("member invite").strip();
+    }
+
+    String kubeconfig() throws IOException {
+        return Files.readString(data.resolve("kubeconfig"));
+    }
+
+    /// Sends a request to this machine, whichever one the kubeconfig names.
+    HttpResponse<String> sendAs(String kubeconfig, String method, String path, String body)
+            throws Exception {
+        try (var client =
+                RawClient.of(kubeconfig.replaceAll("localhost:\\d+", "localhost:" + gatewayPort))) {
+            return client.send(method, path, body, "Content-Type", "application/json");
+        }
+    }
+
+    /// The response to a request of the administrator, which has to succeed.
+    String send(String method, String path, String body) throws Exception {
+        var response = sendAs(kubeconfig(), method, path, body);
+        assertThat(response.statusCode()).as(response.body()).isLessThan(300);
+        return response.body();
+    }
+
+    /// @param identity such as `admin` or `operator`
+    LemeClient store(String identity) {
+        Path keys = data.resolve("pki");
+        return LemeClient.builder()
+                .endpoints("https://localhost:" + clientPort)
+                .tls(
+                        new TlsMaterial(
+                                keys.resolve("ca.crt"),
+                                keys.resolve(identity + ".crt"),
+                                keys.resolve(identity + ".key")))
+                .build();
+    }
+
+    /// Whether each member votes.
+    List<Boolean> votes() {
+        try (LemeClient client = store("admin")) {
+            return client.maintenance().members(true).stream()
+                    .map(each -> !each.learner())
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    boolean isStopped() {
+        return running.isClosed();
+    }
+
+    @Override
+    public void close() {
+        running.close();
+    }
+}

@@ -1,0 +1,25 @@
+package io.leme.gateway.server;
+
+import io.leme.gateway.http.Handler;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/// Paths that a program adds to the gateway that it runs.
+///
+/// @param authorized by path; behind authentication and authorization
+/// @param open by path; audited, but they have to check credentials themselves
+public record ProgramRoutes(Map<String, Handler> authorized, Map<String, Handler> open) {
+    static final ProgramRoutes NONE = new ProgramRoutes(Map.of(), Map.of());
+
+    Handler beside(Handler routes) {
+        return exchange ->
+                authorized.getOrDefault(exchange.request().path(), routes).handle(exchange);
+    }
+
+    Handler before(Handler chain, UnaryOperator<Handler> audited) {
+        return exchange -> {
+            Handler own = open.get(exchange.request().path());
+            return (own == null ? chain : audited.apply(own)).handle(exchange);
+        };
+    }
+}

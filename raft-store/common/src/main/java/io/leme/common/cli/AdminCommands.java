@@ -1,0 +1,83 @@
+package io.leme.common.cli;
+
+import java.util.List;
+
+/// The declarations of the commands with which an administrator changes a cluster of `leme up`.
+public final class AdminCommands {
+    private static final CommandSpec INVITE =
+            new CommandSpec(
+                    "member invite",
+                    "Print the command with which one more machine joins",
+                    """
+                    Its token works once, and gives full control of the cluster.
+                    $ leme member invite
+                    $ leme member invite --ttl 10m --token-file token
+                    * --ttl DURATION = 1h  Lifetime of the token.
+                    * --token-file FILE  Write the token to this new file, and name that instead.
+                    """
+                            + ClientCommands.KUBECONFIG);
+
+    private static final CommandSpec REMOVE =
+            new CommandSpec(
+                    "member remove NAME",
+                    "Remove a machine, unless that would lose the quorum",
+                    """
+                    The machine stops if it still runs. 'leme status' lists the names.
+                    $ leme member remove cp-2
+                    """
+                            + ClientCommands.KUBECONFIG);
+
+    private static final CommandSpec REPLACE =
+            new CommandSpec(
+                    "ca replace",
+                    "Sign with new CAs and a new token key, and trust old and new",
+                    """
+                    All machines must run. The command can be interrupted and repeated.
+                    $ leme ca replace
+                    """
+                            + ClientCommands.KUBECONFIG);
+
+    private static final CommandSpec FINISH =
+            new CommandSpec(
+                    "ca finish",
+                    "Stop trusting the keys from before 'leme ca replace'",
+                    """
+                    Older kubeconfigs, certificates and service account tokens stop working.
+                    $ leme ca finish
+                    * -y --yes  Do not ask for confirmation.
+                    """
+                            + ClientCommands.KUBECONFIG);
+
+    private static final CommandSpec KUBECONFIG =
+            new CommandSpec(
+                    "kubeconfig USER",
+                    "Print a kubeconfig with a new certificate for a user",
+                    """
+                    The user has the rights that RBAC gives, and no access to the store.
+                    Only replacing the CA revokes the certificate.
+                    $ leme kubeconfig alice --group developers > alice.kubeconfig
+                    * --group NAME  Group of the user. May be repeated.
+                    * --ttl DURATION = 8760h  Lifetime of the certificate.
+                    * --server URL  Address in the kubeconfig (default: that of
+                        --control-plane-endpoint, or else of the gateway).
+                    """
+                            + ClientCommands.KUBECONFIG);
+
+    public static final List<CommandSpec> ALL =
+            List.of(
+                    new CommandSpec(
+                            "member",
+                            "Invite or remove a machine",
+                            "$ leme member invite\n",
+                            INVITE,
+                            REMOVE),
+                    KUBECONFIG,
+                    new CommandSpec(
+                            "ca",
+                            "Replace the CAs without downtime",
+                            "$ leme ca replace\n",
+                            REPLACE,
+                            FINISH));
+
+    private AdminCommands() {}
+}
