@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.TestCertificates.Identity;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.cert.X509Certificate;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -67,6 +70,49 @@ class ClientTlsTest {
             certificates.revoke(client);
 
             assertThat(shown(store, context, protocol)).isEmpty();
+        }
+    }
+
+    @Test
+    void aDroppedAuthorityEndsItsSessionsAndConnections() throws Exception {
+        Identity client = certificates.issue("client");
+        var next = new TestCertificates(Files.createDirectory(directory.resolve("next")));
+        SSLContext renewed = certificates.context(next.issue("client"));
+        Map<String, SSLContext> sessions =
+                Map.of(
+                        "TLSv1.2",
+                        certificates.context(client),
+                        "TLSv1.3",
+                        certificates.context(client));
+        try (RunningStore store = start();
+                Socket open =
+                        certificates
+                                .context(client)
+                                .getSocketFactory()
+                                .createSocket("127.0.0.1", store.clientPort)) {
+            // Shorter than the time after which an idle connection is closed.
+            open.setSoTimeout(PATIENCE_MS / 2);
+            open.getOutputStream()
+                    .write(
+                            "GET /metrics HTTP/1.1\r\nHost: x\r\n\r\n"
+                                    .getBytes(StandardCharsets.US_ASCII));
+            assertThat(open.getInputStream().read()).isEqualTo('H');
+            for (var session : sessions.entrySet()) {
+                assertThat(shown(store, session.getValue(), session.getKey())).isPresent();
+            }
+            assertThat(shown(store, renewed)).isEmpty();
+
+            Files.move(next.authority(), certificates.authority(), StandardCopyOption.ATOMIC_MOVE);
+
+            assertThat(open.getInputStream().readAllBytes())
+                    .asString(StandardCharsets.UTF_8)
+                    .contains(
+                            "leme_certificate_expiry_timestamp_seconds{file=\""
+                                    + server.certificate());
+            assertThat(shown(store, renewed)).isPresent();
+            for (var session : sessions.entrySet()) {
+                assertThat(shown(store, session.getValue(), session.getKey())).isEmpty();
+            }
         }
     }
 

@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// A block of a PEM file. The parsers of the JDK and of BouncyCastle are not used to find blocks,
 /// because the first fails on a key beside a certificate, and the second on blocks it does not
@@ -23,10 +25,29 @@ public record PemBlock(String label, String body, int line) {
                             + "((?:[^-]|-(?!----))*+)-----END \\1-----",
                     Pattern.MULTILINE);
 
+    private static final Pattern MARKER =
+            Pattern.compile("(?:\\xEF\\xBB\\xBF|\\x{FEFF})?[ \\t]*-{3,}(BEGIN|END)");
+
     /// The blocks of a file in UTF-16 with a byte order mark, or any encoding that extends ASCII.
     public static List<PemBlock> all(byte[] file) {
+        return all(decode(file));
+    }
+
+    private static String decode(byte[] file) {
         boolean wide = file.length > 1 && (file[0] & 0xFE) == 0xFE && (file[1] & 0xFE) == 0xFE;
-        return all(new String(file, wide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1));
+        return new String(file, wide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
+    }
+
+    /// The first line, from 1, with a marker that belongs to no complete block.
+    static OptionalInt firstIncomplete(byte[] file) {
+        List<String> outside =
+                BLOCK.matcher(decode(file))
+                        .replaceAll(block -> block.group().replaceAll("[^\n]+", ""))
+                        .lines()
+                        .toList();
+        return IntStream.rangeClosed(1, outside.size())
+                .filter(line -> MARKER.matcher(outside.get(line - 1)).lookingAt())
+                .findFirst();
     }
 
     /// The blocks in their order. Text around them, indentation and the kind of line ends make no

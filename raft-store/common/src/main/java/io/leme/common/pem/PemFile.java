@@ -14,7 +14,9 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /// The content of a PEM file, which may have certificates, keys and other text in any order. Keys
 /// may have any format that OpenSSL writes, without a password. Every error names the file.
@@ -27,9 +29,13 @@ public final class PemFile {
         T decode(byte[] der) throws IOException, GeneralSecurityException;
     }
 
-    /// Reads a file.
+    /// Reads a file. Skips an incomplete block, as Go does, but with a warning.
     public PemFile(Path path) throws IOException {
         this(path.toString(), read(path));
+        incompleteBlock()
+                .ifPresent(problem ->
+                        LoggerFactory.getLogger(PemFile.class)
+                                .warn("{}, which is skipped", problem));
     }
 
     /// @param name of the content in errors
@@ -37,6 +43,23 @@ public final class PemFile {
         this.name = name;
         this.content = content;
         this.blocks = PemBlock.all(content);
+    }
+
+    /// Reads a file that may be half written, so an incomplete block is an error.
+    public static PemFile complete(Path path) throws IOException {
+        var file = new PemFile(path.toString(), read(path));
+        Optional<String> problem = file.incompleteBlock();
+        if (problem.isPresent()) {
+            throw new UnusablePemException(problem.get());
+        }
+        return file;
+    }
+
+    /// Names the first block whose `BEGIN` or `END` line is damaged or missing.
+    public Optional<String> incompleteBlock() {
+        return PemBlock.firstIncomplete(content).stream()
+                .mapToObj(line -> name + " has an incomplete PEM block in line " + line)
+                .findFirst();
     }
 
     private static byte[] read(Path path) throws IOException {

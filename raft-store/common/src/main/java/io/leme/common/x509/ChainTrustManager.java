@@ -25,9 +25,14 @@ public final class ChainTrustManager extends HandshakeTrustManager {
         this.clock = clock;
     }
 
+    /// With the clock of the system.
+    public ChainTrustManager(Supplier<ChainVerifier> verifier) {
+        this(verifier, InstantSource.system());
+    }
+
     /// With roots that don't change, and the clock of the system.
     public ChainTrustManager(ChainVerifier verifier) {
-        this(() -> verifier, InstantSource.system());
+        this(() -> verifier);
     }
 
     @Override

@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// Reduces the six checks of a trust manager to two. The JDK adds no check of its own to those of
 /// such a trust manager, also none of the host.
 public abstract class HandshakeTrustManager extends X509ExtendedTrustManager {
+    /// Grows when certificates that were accepted have to be checked again. May read files.
+    public long generation() {
+        return 0;
+    }
+
     /// @param handshake empty for a check outside of one
     protected abstract void checkClient(List<X509Certificate> chain, Optional<SSLSession> handshake)
             throws CertificateException;

@@ -1,5 +1,6 @@
 package io.leme.store.config;
 
+import io.leme.common.x509.HandshakeTrustManager;
 import io.leme.store.tls.ClientCertificateRules;
 import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.RestrictedTrustManager;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.X509ExtendedKeyManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /// The TLS settings of a port.
 ///
@@ -74,7 +74,7 @@ public record PortTlsSettings(
     /// Decides which certificates of clients and servers are accepted.
     ///
     /// @throws IOException when a file cannot be used
-    public X509ExtendedTrustManager trustManager() throws IOException {
+    public HandshakeTrustManager trustManager() throws IOException {
         return switch (trust) {
             case Trust.Authority(Path file) -> RestrictedTrustManager.of(file, clientRules);
             case Trust.SystemAuthorities(boolean verifiesClients) ->

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Additional requirements for the certificates of TLS clients. The names also hold for the peers
-/// that a member dials.
+/// Additional requirements for the certificates of TLS clients, and of the peers that a member
+/// dials.
 ///
 /// @param revocations the file with a list of revoked certificates
 /// @param commonNames if there are any, a certificate must have one of them

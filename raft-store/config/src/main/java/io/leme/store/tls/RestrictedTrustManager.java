@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
@@ -19,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Trusts certificates of an authority that satisfy [ClientCertificateRules]. As in etcd, the names
-/// in these also hold for the servers that this process connects to, and the revocations do not.
-/// Where etcd verifies no certificates of clients or of servers, all of them are trusted.
+/// Trusts the clients and servers whose certificates are of an authority and satisfy
+/// [ClientCertificateRules]. Where etcd verifies no certificates of clients or of servers, all of
+/// them are trusted.
 ///
-/// The list of revoked certificates is read at each handshake, as in etcd. Java does not check a
-/// client that resumes a session, so with such a list no session can be resumed.
+/// Each handshake uses the current files of authorities and of revoked certificates. Java checks no
+/// certificate when a session is resumed, so with such a file no client can resume one.
 public final class RestrictedTrustManager extends HandshakeTrustManager {
     private static final Logger LOG = LoggerFactory.getLogger(RestrictedTrustManager.class);
 
@@ -33,23 +34,32 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
 
     private final @Nullable ChainTrustManager servers;
     private final ClientCertificateRules rules;
+    private final List<ReloadedFiles<?>> files;
 
     private RestrictedTrustManager(
             @Nullable ChainTrustManager clients,
             @Nullable ChainTrustManager servers,
-            ClientCertificateRules rules) {
+            ClientCertificateRules rules,
+            List<ReloadedFiles<?>> files) {
         this.clients = clients;
         this.servers = servers;
         this.rules = rules;
+        this.files = List.copyOf(files);
     }
 
     /// @throws IOException when the file of the authority cannot be used
     public static RestrictedTrustManager of(Path authority, ClientCertificateRules rules)
             throws IOException {
-        var chains =
-                new ChainTrustManager(new ChainVerifier(new PemFile(authority).certificates()));
-        checkRevocations(rules);
-        return new RestrictedTrustManager(chains, chains, rules);
+        var verifier =
+                new ReloadedFiles<ChainVerifier>(
+                        List.of(authority),
+                        () -> new ChainVerifier(new PemFile(authority).certificates()),
+                        () -> new ChainVerifier(PemFile.complete(authority).certificates()),
+                        LOG);
+        var chains = new ChainTrustManager(verifier);
+        List<ReloadedFiles<?>> files = new ArrayList<>(revocationFiles(rules));
+        files.add(verifier);
+        return new RestrictedTrustManager(chains, chains, rules, files);
     }
 
     /// Trusts the authorities of the Java runtime.
@@ -57,8 +67,8 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
             boolean verifiesClients, ClientCertificateRules rules) throws IOException {
         try {
             var chains = new ChainTrustManager(ChainVerifier.ofPlatform());
-            checkRevocations(rules);
-            return new RestrictedTrustManager(verifiesClients ? chains : null, chains, rules);
+            return new RestrictedTrustManager(
+                    verifiesClients ? chains : null, chains, rules, revocationFiles(rules));
         } catch (GeneralSecurityException unusable) {
             throw new UnusablePemException(
                     "the system's CAs cannot be used: " + unusable.getMessage(), unusable);
@@ -74,31 +84,39 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
 
     /// Verifies nothing, as etcd with `--peer-auto-tls`.
     public static RestrictedTrustManager ofEverybody() {
-        return new RestrictedTrustManager(null, null, ClientCertificateRules.NONE);
+        return new RestrictedTrustManager(null, null, ClientCertificateRules.NONE, List.of());
     }
 
-    /// An unusable list does not stop the start, as in etcd, because it may be written later.
-    private static void checkRevocations(ClientCertificateRules rules) {
-        try {
-            if (rules.revocations().isPresent()) {
-                new PemFile(rules.revocations().get()).revocations();
-            }
-        } catch (IOException unusable) {
-            LOG.warn("all certificates are refused as long as {}", unusable.getMessage());
+    /// Only notices usable changes. A handshake reads the list itself, as in etcd, because it has
+    /// to fail while that is unusable.
+    private static List<ReloadedFiles<?>> revocationFiles(ClientCertificateRules rules)
+            throws IOException {
+        if (rules.revocations().isEmpty()) {
+            return List.of();
         }
+        Path list = rules.revocations().get();
+        ReloadedFiles.Loader<Optional<X509CRL>> loader =
+                () -> Optional.of(PemFile.complete(list).revocations());
+        try {
+            return List.of(new ReloadedFiles<>(List.of(list), loader, loader, LOG));
+        } catch (IOException unusable) {
+            // The member starts, as etcd does, because the list may be written later.
+            LOG.warn("all certificates are refused as long as {}", unusable.getMessage());
+            return List.of(new ReloadedFiles<>(List.of(list), Optional::empty, loader, LOG));
+        }
+    }
+
+    @Override
+    public long generation() {
+        return files.stream().mapToLong(ReloadedFiles::reloads).sum();
     }
 
     @Override
     protected void checkClient(List<X509Certificate> chain, Optional<SSLSession> handshake)
             throws CertificateException {
-        if (clients == null) {
-            return;
-        }
-        clients.checkClient(chain, handshake);
-        requireAllowedName(chain.getFirst());
-        if (rules.revocations().isPresent()) {
-            requireNotRevoked(chain, rules.revocations().get());
-            handshake.ifPresent(SSLSession::invalidate);
+        if (clients != null) {
+            clients.checkClient(chain, handshake);
+            applyRules(chain, handshake);
         }
     }
 
@@ -108,7 +126,18 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
             throws CertificateException {
         if (servers != null) {
             servers.checkServer(chain, host, handshake);
-            requireAllowedName(chain.getFirst());
+            applyRules(chain, handshake);
+        }
+    }
+
+    private void applyRules(List<X509Certificate> chain, Optional<SSLSession> handshake)
+            throws CertificateException {
+        requireAllowedName(chain.getFirst());
+        if (rules.revocations().isPresent()) {
+            requireNotRevoked(chain, rules.revocations().get());
+        }
+        if (!files.isEmpty()) {
+            handshake.ifPresent(SSLSession::invalidate);
         }
     }
 
@@ -129,10 +158,10 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
             throws CertificateException {
         X509CRL revoked;
         try {
-            revoked = new PemFile(list).revocations();
+            revoked = PemFile.complete(list).revocations();
         } catch (IOException unusable) {
             throw new CertificateException(
-                    "all clients are refused: " + unusable.getMessage(), unusable);
+                    "all certificates are refused: " + unusable.getMessage(), unusable);
         }
         for (X509Certificate certificate : chain) {
             if (revoked.getRevokedCertificate(certificate.getSerialNumber()) != null) {

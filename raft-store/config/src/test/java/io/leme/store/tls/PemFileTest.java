@@ -84,6 +84,7 @@ class PemFileTest {
             PemFile file = new PemFile(Files.write(folder.resolve("both.pem"), content));
 
             assertThat(file.certificates()).isEqualTo(expected);
+            assertThat(file.incompleteBlock()).isEmpty();
             assertThat(file.privateKey()).isEqualTo(new PemFile(own.key()).privateKey());
         }
     }

@@ -69,7 +69,7 @@ final class ClientDrain implements Consumer<Verdict> {
     }
 
     /// gRPC's handler sends GOAWAY, and closes the connection after its last call.
-    private static void goAway(Channel connection) {
+    static void goAway(Channel connection) {
         var _ = connection.close();
     }
 

@@ -18,7 +18,6 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerDomainSocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -49,7 +48,7 @@ final class ListenerGroup implements AutoCloseable {
     private final Ticker ticker;
     private final MemberSettings member;
     private final ByteBufAllocator buffers;
-    private final Optional<SslContext> tls;
+    private final Optional<ServerTls> tls;
     private final EventLoopGroup accepting;
     private final EventLoopGroup loops;
     private final List<Server> servers = new ArrayList<>();

@@ -27,7 +27,6 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.AsciiString;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -56,7 +55,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             new DefaultChannelGroup("http2", GlobalEventExecutor.INSTANCE);
 
     /// The connections that a socket takes: without TLS, with TLS, or both.
-    record Schemes(boolean plaintext, Optional<SslContext> tls) {}
+    record Schemes(boolean plaintext, Optional<ServerTls> tls) {}
 
     PortNegotiator(
             Schemes schemes,
@@ -166,7 +165,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf input, List<Object> output) {
-            Optional<SslContext> tls = schemes.tls();
+            Optional<ServerTls> tls = schemes.tls();
             if (tls.isPresent() && input.getByte(input.readerIndex()) == TLS_HANDSHAKE) {
                 var handshake = new TlsHandshakeHandler(PortNegotiator.this, tls.get(), grpc);
                 context.pipeline().addAfter(context.name(), null, handshake).remove(this);

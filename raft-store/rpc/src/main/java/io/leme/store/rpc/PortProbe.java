@@ -36,7 +36,7 @@ public final class PortProbe implements AutoCloseable {
 
     /// @throws io.leme.store.config.InvalidSettingsException as [ClientPort#open] would
     public static void checkCertificates(PortTlsSettings settings) {
-        var _ = ServerTls.of(settings);
+        ServerTls _ = ServerTls.of(settings);
     }
 
     /// Binds the address until this is closed.

@@ -7,7 +7,6 @@ import io.leme.store.net.PlainHttpHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import org.slf4j.LoggerFactory;
@@ -23,11 +22,10 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
                     Ticker.SYSTEM);
 
     private final PortNegotiator negotiator;
-    private final SslContext tls;
+    private final ServerTls tls;
     private final GrpcHttp2ConnectionHandler grpc;
 
-    TlsHandshakeHandler(
-            PortNegotiator negotiator, SslContext tls, GrpcHttp2ConnectionHandler grpc) {
+    TlsHandshakeHandler(PortNegotiator negotiator, ServerTls tls, GrpcHttp2ConnectionHandler grpc) {
         this.negotiator = negotiator;
         this.tls = tls;
         this.grpc = grpc;
@@ -35,7 +33,7 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        SslHandler handler = tls.newHandler(context.alloc());
+        SslHandler handler = tls.newHandler(context.channel());
         context.pipeline().addBefore(context.name(), null, new PlainHttpHandler());
         context.pipeline().addBefore(context.name(), null, handler);
     }

@@ -144,6 +144,8 @@ class TlsFlagsTest {
         authority.revoke(own);
 
         trust.checkClientTrusted(chain(other), EXCHANGE);
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> trust.checkServerTrusted(chain(own), EXCHANGE));
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.PortEnvironment;
+import io.leme.store.server.metrics.CertificateMetrics;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.telemetry.CallTracer;
@@ -96,6 +97,7 @@ public final class MemberPorts {
                         Ticker.SYSTEM,
                         InstantSource.system());
         port = resources.add("client port", ClientPort.open(settings, services, environment));
+        CertificateMetrics.register(metrics, settings.member());
         announce(port.urls(), peerUrls(node.peerListeners()));
     }
 

@@ -54,7 +54,7 @@ public final class RatisSettingsFactory {
                 cluster.members().stream().map(RatisSettingsFactory::member).toList(),
                 listeners(settings),
                 timing,
-                settings.member().security().peer().map(RatisSettingsFactory::tls),
+                settings.member().security().peer().map(peer -> tls(peer, requiresTls(settings))),
                 settings.added(),
                 settings.member().fsync(),
                 maxEntryBytes(cluster.maxRequestBytes(), StoreBudget.ofHeap()));
@@ -153,6 +153,12 @@ public final class RatisSettingsFactory {
         return new PeerListeners(addresses, settings.member().listeners().reusePort(), plaintext);
     }
 
+    /// An operator could otherwise add a member with an `http` URL, which shows no certificate.
+    /// Without an operator, such URLs stay usable while a cluster moves to TLS.
+    private static boolean requiresTls(StoreSettings settings) {
+        return settings.member().security().operatorIdentity().isPresent() && usesOnlyTls(settings);
+    }
+
     static boolean usesOnlyTls(StoreSettings settings) {
         return listensWithTls(settings)
                 && settings.member().urls().peer().stream()
@@ -179,12 +185,17 @@ public final class RatisSettingsFactory {
 
     /// @throws InvalidSettingsException when the files cannot be used
     static PeerTls tls(PortTlsSettings settings) {
+        return tls(settings, false);
+    }
+
+    private static PeerTls tls(PortTlsSettings settings, boolean required) {
         try {
             return new PeerTls(
                     settings.keyManager(),
                     settings.trustManager(),
                     settings.parameters().protocols(),
-                    settings.parameters().cipherSuites());
+                    settings.parameters().cipherSuites(),
+                    required);
         } catch (IOException unusable) {
             throw new InvalidSettingsException(
                     "--peer-cert-file, --peer-key-file or --peer-trusted-ca-file: "

@@ -54,7 +54,7 @@ class PeerTlsTest {
         Certificates.Made made = Certificates.make(directory.resolve("certificates"));
         PeerTls tls = made.tls();
         PeerTls mixed = Certificates.make(directory.resolve("others")).tlsTrusting(made);
-        PeerTls old = new PeerTls(tls.keys(), tls.trust(), List.of("TLSv1.2"), List.of());
+        PeerTls old = new PeerTls(tls.keys(), tls.trust(), List.of("TLSv1.2"), List.of(), false);
         try (Cluster cluster = Cluster.start(directory, 1, Retention.DEFAULT, Optional.of(tls))) {
             cluster.leader();
 
@@ -62,6 +62,18 @@ class PeerTlsTest {
             assertThat(reaches(cluster, Optional.of(mixed))).isFalse();
             assertThat(reaches(cluster, Optional.of(old))).isFalse();
             assertThat(reaches(cluster, Optional.empty())).isFalse();
+        }
+    }
+
+    @Test
+    void aPeerWithoutTlsIsNotCalledWhereTlsIsRequired() throws IOException {
+        PeerTls tls = Certificates.make(directory.resolve("certificates")).tls();
+        PeerTls required = new PeerTls(tls.keys(), tls.trust(), tls.protocols(), List.of(), true);
+        try (Cluster cluster = Cluster.start(directory, 1)) {
+            cluster.leader();
+
+            assertThat(reaches(cluster, Optional.of(tls))).isTrue();
+            assertThat(reaches(cluster, Optional.of(required))).isFalse();
         }
     }
 
@@ -87,6 +99,11 @@ class PeerTlsTest {
                         .settings();
         try (var loop = new PeerEventLoop(Duration.ZERO);
                 var channels = new PeerChannels(stranger, loop, new PeerTraffic(), () -> 0)) {
+            channels.setAddress(
+                    new Member(
+                            1,
+                            new RatisSettings.Address("127.0.0.1", cluster.port(1)),
+                            here.tls().isPresent()));
             get(channels.call(1, RatisLog.FORWARD, new byte[1], Duration.ofMinutes(1)));
             return true;
         } catch (CompletionException e) {

@@ -3,10 +3,13 @@ package io.leme.store.server;
 import static io.leme.store.config.SettingsFixture.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.TestCertificates;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.config.StoreSettings;
 import io.leme.store.ratis.config.RatisSettings;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +40,32 @@ class RatisSettingsFactoryTest {
         assertThat(settings.members())
                 .map(member -> member.address().host())
                 .containsExactlyInAnyOrder("localhost", "b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"operator, https, true", "'', https, false", "operator, http, false"})
+    void withAnOperatorAMemberThatUsesTlsCallsNoPeerWithout(
+            String operator, String scheme, boolean required, @TempDir Path directory) {
+        var certificates = new TestCertificates(directory);
+        TestCertificates.Identity own = certificates.issue("own");
+        StoreSettings settings =
+                parse(
+                        "--listen-client-urls=https://a:1",
+                        "--advertise-client-urls=https://a:1",
+                        "--listen-peer-urls=" + scheme + "://a:2",
+                        "--initial-advertise-peer-urls=" + scheme + "://a:2",
+                        "--initial-cluster=default=" + scheme + "://a:2",
+                        "--cert-file=" + own.certificate(),
+                        "--key-file=" + own.key(),
+                        "--trusted-ca-file=" + certificates.authority(),
+                        "--peer-cert-file=" + own.certificate(),
+                        "--peer-key-file=" + own.key(),
+                        "--peer-trusted-ca-file=" + certificates.authority(),
+                        "--writer-identity=gateway",
+                        "--operator-identity=" + operator);
+
+        assertThat(RatisSettingsFactory.of(settings, directory).tls().orElseThrow().required())
+                .isEqualTo(required);
     }
 
     private static RatisSettings settings(String flag) {

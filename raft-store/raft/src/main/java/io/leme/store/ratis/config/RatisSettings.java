@@ -1,5 +1,6 @@
 package io.leme.store.ratis.config;
 
+import io.leme.common.x509.HandshakeTrustManager;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.consensus.PeerEndpoint;
 import java.nio.file.Path;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.X509ExtendedKeyManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /// Settings of one member's log.
 ///
@@ -164,11 +164,14 @@ public record RatisSettings(
     }
 
     /// Certificates of the peer port. Both sides of a connection show one that `trust` accepts.
+    ///
+    /// @param required whether members with an `http` URL are called with TLS too
     public record PeerTls(
             X509ExtendedKeyManager keys,
-            X509ExtendedTrustManager trust,
+            HandshakeTrustManager trust,
             List<String> protocols,
-            List<String> cipherSuites) {
+            List<String> cipherSuites,
+            boolean required) {
         public PeerTls {
             protocols = List.copyOf(protocols);
             cipherSuites = List.copyOf(cipherSuites);

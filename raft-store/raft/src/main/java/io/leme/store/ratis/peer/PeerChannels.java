@@ -108,7 +108,10 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     public void probe(PeerEndpoint endpoint, Duration timeout) throws IOException {
         var _ =
                 DescribeClusterCall.send(
-                        Address.of(endpoint), tls.filter(_ -> endpoint.secure()), cluster, timeout);
+                        Address.of(endpoint),
+                        tls.filter(each -> endpoint.secure() || each.isRequired()),
+                        cluster,
+                        timeout);
     }
 
     /// Begins a call of any method of the peer port.
@@ -129,7 +132,11 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
 
     private PeerLink newLink(long id) {
         Member member = Objects.requireNonNull(addresses.get(id));
-        return new PeerLink(loop, self, member.address(), tls.filter(_ -> member.secure()));
+        return new PeerLink(
+                loop,
+                self,
+                member.address(),
+                tls.filter(each -> member.secure() || each.isRequired()));
     }
 
     /// A call of our own service. Fails with [PeerUnreachableException].

@@ -3,6 +3,7 @@ package io.leme.store.ratis.transport;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.net.EmptyFlushFilter;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -27,7 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /// One HTTP/2 connection, on either side: passes its frames to their [PeerStream]s.
 ///
-/// A *retired* connection takes no new streams, and is closed after its last one.
+/// A *retired* connection takes no new streams, and is closed after its last one. An *outdated* one
+/// is retired only when its successor has been dialled, so that heartbeats don't wait for a
+/// handshake.
 ///
 /// Threads: the event loop.
 final class PeerConnection extends Http2EventAdapter {
@@ -35,6 +38,11 @@ final class PeerConnection extends Http2EventAdapter {
     private static final int WINDOW_BYTES = 8 << 20;
 
     private static final int MAX_STREAMS = 256;
+
+    /// The last stream in a GOAWAY that only announces the end (RFC 9113, section 6.8).
+    private static final int ALL_STREAMS = Integer.MAX_VALUE;
+
+    private static final Object DRAIN_EVENT = new Object();
 
     private final PeerEventLoop loop;
     private final Http2Connection state;
@@ -45,6 +53,7 @@ final class PeerConnection extends Http2EventAdapter {
     private final @Nullable StreamService service;
     private final PeerLimits.@Nullable Account account;
     private final CompletableFuture<PeerConnection> established = new CompletableFuture<>();
+    private final CompletableFuture<Void> outdated = new CompletableFuture<>();
     private volatile boolean retired;
     private boolean flushing;
     private @Nullable Throwable failure;
@@ -80,7 +89,7 @@ final class PeerConnection extends Http2EventAdapter {
         liveness = new Liveness(loop.pingInterval(), this::ping, this::onSilence, loop.ticker());
         channel.pipeline()
                 .addFirst(liveness)
-                .addLast(new EmptyFlushFilter(), http2, new Failures());
+                .addLast(new EmptyFlushFilter(), http2, new ChannelEvents());
         context = channel.pipeline().context(http2);
         account = limits == null ? null : limits.open(channel);
     }
@@ -108,6 +117,28 @@ final class PeerConnection extends Http2EventAdapter {
     /// Completes when the other side has spoken HTTP/2.
     CompletableFuture<PeerConnection> established() {
         return established;
+    }
+
+    /// Completes when either side wants another connection.
+    CompletableFuture<Void> outdated() {
+        return outdated;
+    }
+
+    /// Has the side that dialled replace the connection. May be called by any thread.
+    static void drain(Channel channel) {
+        channel.pipeline().fireUserEventTriggered(DRAIN_EVENT);
+    }
+
+    private void onDrain() {
+        if (service == null) {
+            outdated.complete(null);
+            return;
+        }
+        long code = Http2Error.NO_ERROR.code();
+        var _ =
+                http2.goAway(
+                        context, ALL_STREAMS, code, Unpooled.EMPTY_BUFFER, context.newPromise());
+        flushSoon();
     }
 
     void open(PeerStream stream, Http2Headers request) {
@@ -288,7 +319,11 @@ final class PeerConnection extends Http2EventAdapter {
 
     @Override
     public void onGoAwayReceived(int lastId, long code, ByteBuf details) {
-        retire();
+        if (lastId == ALL_STREAMS && code == Http2Error.NO_ERROR.code()) {
+            outdated.complete(null);
+        } else {
+            retire();
+        }
     }
 
     private StreamException lost() {
@@ -298,7 +333,16 @@ final class PeerConnection extends Http2EventAdapter {
                 : new StreamException(GrpcCode.UNAVAILABLE, cause);
     }
 
-    private final class Failures extends ChannelInboundHandlerAdapter {
+    private final class ChannelEvents extends ChannelInboundHandlerAdapter {
+        @Override
+        public void userEventTriggered(ChannelHandlerContext next, Object event) {
+            if (DRAIN_EVENT.equals(event)) {
+                onDrain();
+            } else {
+                next.fireUserEventTriggered(event);
+            }
+        }
+
         @Override
         public void exceptionCaught(ChannelHandlerContext ignored, Throwable cause) {
             failure = Objects.requireNonNullElse(failure, cause);

@@ -93,7 +93,7 @@ public final class PeerLink {
     private void open(PeerStream stream, String method) {
         if (closed) {
             stream.ended(new StreamException(GrpcCode.UNAVAILABLE, "the member has moved"));
-        } else if (connection != null && !connection.isRetired()) {
+        } else if (!dialling && connection != null && !connection.isRetired()) {
             connection.open(stream, GrpcHeaders.request(method, address, tls.isPresent(), self));
         } else if (lastFailure != null && loop.ticker().nanos() - nextAttemptNanos < 0) {
             stream.ended(lastFailure);
@@ -166,6 +166,7 @@ public final class PeerLink {
 
     private void dialled(@Nullable PeerConnection established, @Nullable Throwable failure) {
         dialling = false;
+        Optional.ofNullable(connection).ifPresent(PeerConnection::retire);
         connection = established;
         lastFailure = failure == null ? null : unavailable(failure);
         nextAttemptNanos = loop.ticker().nanos() + pauseAfter(failure).toNanos();
@@ -178,6 +179,14 @@ public final class PeerLink {
         });
         if (closed && established != null) {
             established.retire();
+        } else if (established != null) {
+            var _ = established.outdated().thenRun(() -> replace(established));
+        }
+    }
+
+    private void replace(PeerConnection outdated) {
+        if (!outdated.isRetired()) {
+            dial();
         }
     }
 

@@ -4,6 +4,7 @@ import io.leme.store.base.HandshakeFailureLog;
 import io.leme.store.base.Ticker;
 import io.leme.store.net.NettyPorts;
 import io.leme.store.net.PlainHttpHandler;
+import io.leme.store.net.VerifiedConnections;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.netty.channel.Channel;
@@ -42,6 +43,8 @@ public final class PeerTlsHandlers {
     private final SslContext dialling;
     private final SslContext accepting;
     private final HandshakeFailureLog log;
+    private final VerifiedConnections verified;
+    private final boolean required;
     private final ThreadPoolExecutor handshakes =
             new ThreadPoolExecutor(
                     HANDSHAKE_THREADS,
@@ -63,6 +66,8 @@ public final class PeerTlsHandlers {
                 context(
                         SslContextBuilder.forServer(tls.keys()).clientAuth(ClientAuth.REQUIRE),
                         tls);
+        verified = new VerifiedConnections(tls.trust(), PeerConnection::drain);
+        required = tls.required();
         handshakes.allowCoreThreadTimeOut(true);
     }
 
@@ -88,8 +93,15 @@ public final class PeerTlsHandlers {
                 .build();
     }
 
+    /// Whether members with an `http` URL are called with TLS too.
+    public boolean isRequired() {
+        return required;
+    }
+
     void dial(Channel channel, Address peer) {
-        SslHandler tls = dialling.newHandler(channel.alloc(), peer.host(), peer.port(), handshakes);
+        // Without a port Java caches no session. With one it would resume even an invalidated
+        // session of TLS 1.3, and so not verify the peer again.
+        SslHandler tls = dialling.newHandler(channel.alloc(), peer.host(), -1, handshakes);
         add(channel, tls, cause -> log.failed("peer " + peer, cause));
     }
 
@@ -102,7 +114,8 @@ public final class PeerTlsHandlers {
                 cause -> log.rejected(client, cause));
     }
 
-    private static void add(Channel channel, SslHandler tls, Consumer<Throwable> report) {
+    private void add(Channel channel, SslHandler tls, Consumer<Throwable> report) {
+        verified.add(channel, tls);
         tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT.toMillis());
         channel.pipeline().addLast(new FirstBytes(tls, report), tls);
     }

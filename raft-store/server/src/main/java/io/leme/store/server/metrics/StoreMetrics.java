@@ -155,6 +155,10 @@ public final class StoreMetrics {
                 "etcd_server_quota_backend_bytes",
                 "Size limit in bytes: the quota, or else the size of the file system.",
                 () -> quotaBytes > 0 ? quotaBytes : fileSystemBytes(dataDirectory));
+        gauge(
+                "leme_store_disk_available_bytes",
+                "Free bytes in the file system of the data directory.",
+                dataDirectory.toFile()::getUsableSpace);
     }
 
     /// Infinite if the file system reports no size, as ramfs does.

@@ -1,10 +1,12 @@
 package io.leme.store.ratis.transport;
 
+import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.pem.PemFile;
 import io.leme.common.x509.ChainTrustManager;
 import io.leme.common.x509.ChainVerifier;
+import io.leme.common.x509.HandshakeTrustManager;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.TestCertificates;
 import io.leme.store.TestCertificates.Identity;
@@ -13,10 +15,13 @@ import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
+import io.leme.store.tls.ClientCertificateRules;
 import io.leme.store.tls.ReloadingKeyManager;
+import io.leme.store.tls.RestrictedTrustManager;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +39,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The port has no method, so a call that reaches it is answered with UNIMPLEMENTED.
+/// The usual port has no method, so a call that reaches it is answered with UNIMPLEMENTED.
 @Tag("server")
 class PeerTlsHandlersTest {
     private static final Duration AFTER_EXPIRY = Duration.ofDays(31);
@@ -114,6 +119,69 @@ class PeerTlsHandlersTest {
                 .startsWith("UNIMPLEMENTED");
     }
 
+    @Test
+    void aRenewedMemberIsCalledOnANewConnection() throws Exception {
+        PeerLink link = linkWithRevocations(true);
+        var replies = new Inbox();
+        PeerStream old = link.open("/a/b", replies);
+        assertThat(replies.next()).hasSize(1);
+        Path former = Files.copy(own.certificate(), directory.resolve("former.pem"));
+
+        authority.issue("peer");
+        authority.revoke(new Identity(former, own.key()));
+
+        eventually(() -> !old.isUsable());
+        var later = new Inbox();
+        link.open("/a/b", later);
+        assertThat(later.next()).hasSize(1);
+    }
+
+    @Test
+    void aRevokedMemberLosesItsStreamsAndIsNotCalledAgain() throws Exception {
+        PeerLink link = linkWithRevocations(true);
+        var replies = new Inbox();
+        link.open("/a/b", replies);
+        assertThat(replies.next()).hasSize(1);
+
+        authority.revoke(own);
+
+        assertThat(replies.awaitEnd()).startsWith("UNAVAILABLE");
+        assertThat(next(dialling)).contains("revoked");
+    }
+
+    /// No call is opened, so only the port's GOAWAY can cause the second handshake.
+    @Test
+    void aRevokedCallerIsAskedToDialAgain() throws Exception {
+        var replies = new Inbox();
+        linkWithRevocations(false).open("/a/b", replies);
+        assertThat(replies.next()).hasSize(1);
+
+        authority.revoke(own);
+
+        assertThat(next(accepting)).contains("revoked");
+    }
+
+    /// The port answers each call with one byte, and never ends it.
+    ///
+    /// @param ofServer whose certificate is checked for revocation: the server's or the caller's
+    private PeerLink linkWithRevocations(boolean ofServer) throws IOException {
+        var rules =
+                new ClientCertificateRules(Optional.of(authority.revoke()), List.of(), List.of());
+        var checking =
+                tls(
+                        RestrictedTrustManager.of(authority.authority(), rules),
+                        ofServer ? dialling : accepting);
+        var other = tls(Duration.ZERO, ofServer ? accepting : dialling);
+        StreamService greeting =
+                (_, _, stream) -> {
+                    stream.send(OutboundMessage.of(new byte[1]));
+                    return new Inbox();
+                };
+        var listeners = new PeerListeners(List.of(new Address("127.0.0.1", 0)), false, Set.of());
+        PeerSockets port = PeerSockets.open(loop, listeners, ofServer ? other : checking, greeting);
+        return new PeerLink(loop, 7, port.addresses().getFirst(), ofServer ? checking : other);
+    }
+
     private Address listen(Duration later) throws IOException {
         return listen(
                         new PeerListeners(List.of(new Address("127.0.0.1", 0)), false, Set.of()),
@@ -133,12 +201,18 @@ class PeerTlsHandlersTest {
     private Optional<PeerTlsHandlers> tls(Duration later, BlockingQueue<String> log)
             throws IOException {
         var verifier = new ChainVerifier(new PemFile(authority.authority()).certificates());
+        return tls(new ChainTrustManager(() -> verifier, () -> Instant.now().plus(later)), log);
+    }
+
+    private Optional<PeerTlsHandlers> tls(HandshakeTrustManager trust, BlockingQueue<String> log)
+            throws IOException {
         var tls =
                 new PeerTls(
                         new ReloadingKeyManager(own.certificate(), own.key()),
-                        new ChainTrustManager(() -> verifier, () -> Instant.now().plus(later)),
+                        trust,
                         List.of("TLSv1.2", "TLSv1.3"),
-                        List.of());
+                        List.of(),
+                        false);
         return Optional.of(new PeerTlsHandlers(tls, log::add, new ManualTicker()));
     }
 
