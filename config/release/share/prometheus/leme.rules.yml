@@ -8,12 +8,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
+      # Targets are not counted, because some may be learners, and service discovery drops dead ones.
       - alert: LemeStoreNoQuorum
-        expr: count by (job) (up{job="leme-store"} == 1) < ((count by (job) (up{job="leme-store"}) + 1) / 2)
+        expr: >-
+          count by (job) (last_over_time(up{job="leme-store"}[1d]))
+          unless on (job) (etcd_server_has_leader{job="leme-store"} == 1 unless etcd_server_is_learner{job="leme-store"} == 1)
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "Most members are down: the store accepts no writes"
+          summary: "No voter that answers has a leader: the store accepts no writes"
       - alert: LemeStoreNoLeader
         expr: etcd_server_has_leader{job="leme-store"} == 0
         for: 1m
@@ -38,7 +41,9 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has replaced damaged data: check its disk"
       - alert: LemeStoreScrubFails
-        expr: increase(leme_store_scrub_failures_total{job="leme-store"}[1h]) > 0
+        expr: >-
+          increase(leme_store_scrub_failures_total{job="leme-store"}[1h]) > 0
+          or (leme_store_scrub_failures_total{job="leme-store"} > 0 and time() - process_start_time_seconds{job="leme-store"} < 3600)
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} could not read its files to check them"
@@ -125,6 +130,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
+      - alert: LemeGatewayAbsent
+        expr: count by (job) (last_over_time(up{job="leme-gateway"}[1d])) unless on (job) up{job="leme-gateway"}
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "Service discovery no longer finds any gateway"
       - alert: LemeGatewayErrors
         expr: >-
           sum by (instance) (rate(apiserver_request_total{job="leme-gateway",code=~"5.."}[5m]))
@@ -140,3 +151,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Requests to {{ $labels.instance }} take {{ $value }} s at p99"
+  - name: leme-certificates
+    rules:
+      - alert: LemeCertificateNotRenewed
+        expr: leme_certificate_expiry_timestamp_seconds{job=~"leme-store|leme-gateway"} - time() < 14 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate in {{ $labels.file }} on {{ $labels.instance }} has {{ $value | humanizeDuration }} left"
+      - alert: LemeCertificateExpires
+        expr: leme_certificate_expiry_timestamp_seconds{job=~"leme-store|leme-gateway"} - time() < 2 * 86400
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "A certificate in {{ $labels.file }} on {{ $labels.instance }} has {{ $value | humanizeDuration }} left"
