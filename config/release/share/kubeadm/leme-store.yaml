@@ -35,6 +35,10 @@ spec:
         - --peer-key-file=/pki/peer.key
         - --peer-trusted-ca-file=/pki/ca.crt
         - --peer-client-cert-auth
+        # kubeadm's client certificates have no addresses, so they don't pass for those of members.
+        - --peer-cert-allowed-hostname=IP_1,IP_2,IP_3
+        - --writer-identity=kube-apiserver-etcd-client
+        - --operator-identity=kube-etcd-healthcheck-client
         # These can go after the promotion.
         - --follow=https://IP_1:2379,https://IP_2:2379,https://IP_3:2379
         - --follow-cacert=/pki/ca.crt

@@ -53,7 +53,7 @@ spec:
   issuerRef:
     name: leme-store
 ---
-# For clients; also for the gateway of gateway.yaml.
+# The only client that may write: the gateways of gateway.yaml.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
@@ -61,6 +61,23 @@ metadata:
 spec:
   secretName: leme-store-client
   commonName: leme-store-client
+  usages:
+    - client auth
+    - digital signature
+  privateKey:
+    algorithm: ECDSA
+    rotationPolicy: Always
+  issuerRef:
+    name: leme-store
+---
+# For snapshots, defragmentation and changes of members.
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
+  name: leme-store-operator
+spec:
+  secretName: leme-store-operator
+  commonName: leme-store-operator
   usages:
     - client auth
     - digital signature

@@ -8,7 +8,7 @@ metadata:
     app.kubernetes.io/name: leme-store
 data:
   # Each flag of `leme store` may be here: ETCD_ and its name in upper case. Without TLS, SCHEME is http
-  # and the other settings of TLS are left out. Decide it before the first start.
+  # and the other settings of TLS and the identities are left out. Decide it before the first start.
   SCHEME: https
   ETCD_CERT_FILE: /etc/leme/tls/tls.crt
   ETCD_KEY_FILE: /etc/leme/tls/tls.key
@@ -20,6 +20,9 @@ data:
   ETCD_PEER_CLIENT_CERT_AUTH: "true"
   # Clients have certificates of the same authority, and must not pass for members.
   ETCD_PEER_CERT_ALLOWED_CN: leme-store-member
+  # Only the gateways write. The operator saves snapshots and changes members, and all others read.
+  ETCD_WRITER_IDENTITY: leme-store-client
+  ETCD_OPERATOR_IDENTITY: leme-store-operator
   ETCD_AUTO_COMPACTION_RETENTION: 1h
 ---
 # For clients: the members that are ready.

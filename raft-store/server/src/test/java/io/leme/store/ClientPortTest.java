@@ -405,7 +405,9 @@ class ClientPortTest {
                 catchThrowableOfType(StatusRuntimeException.class, call::run);
         assertThat(refused).isNotNull();
         assertThat(refused.getStatus().getCode()).isEqualTo(Status.Code.PERMISSION_DENIED);
-        assertThat(refused.getStatus().getDescription()).isEqualTo("etcdserver: permission denied");
+        assertThat(refused.getStatus().getDescription())
+                .isEqualTo(
+                        "etcdserver: permission denied: only the certificate of gateway may write");
     }
 
     private static void assertHttpFace(HttpClient http, String root, HttpClient.Version version)
@@ -452,7 +454,7 @@ class ClientPortTest {
         return http.send(request, HttpResponse.BodyHandlers.ofString());
     }
 
-    private static ManagedChannel channel(
+    static ManagedChannel channel(
             RunningStore store, TestCertificates certificates, Identity client) throws Exception {
         SslContext tls =
                 GrpcSslContexts.forClient()

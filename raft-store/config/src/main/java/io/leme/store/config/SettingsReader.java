@@ -143,13 +143,24 @@ final class SettingsReader {
                     "--writer-identity needs client TLS with --trusted-ca-file,"
                             + " because writers are known by their certificate");
         }
-        return new Security(
-                client,
-                peer,
-                writer,
-                values.given("--operator-identity"),
-                values.isOn("--client-cert-auth")
-                        && client.filter(PortTlsSettings::requiresClientCertificates).isPresent());
+        if (writer.isEmpty()) {
+            values.warnNoEffect("--operator-identity", "there is no --writer-identity");
+        }
+        var security =
+                new Security(
+                        client,
+                        peer,
+                        writer,
+                        values.given("--operator-identity").filter(_ -> writer.isPresent()),
+                        values.isOn("--client-cert-auth")
+                                && client.filter(PortTlsSettings::requiresClientCertificates)
+                                        .isPresent());
+        new PeerPortCheck(security, urls)
+                .bypass()
+                .ifPresent(why ->
+                        values.warn(
+                                "--writer-identity", "can be bypassed on the peer port, " + why));
+        return security;
     }
 
     private Duration progressInterval() {

@@ -79,7 +79,7 @@ class StoreManifestTest {
     /// As the comment in the manifest says.
     @Test
     void anotherSchemeAndNoFilesSwitchTlsOff() {
-        variables.keySet().removeIf(name -> name.matches("ETCD_.*(_FILE|_AUTH|_CN)"));
+        variables.keySet().removeIf(name -> name.matches("ETCD_.*(_FILE|_AUTH|_CN|_IDENTITY)"));
         variables.put("SCHEME", "http");
 
         StoreSettings settings = start("leme-store-0");

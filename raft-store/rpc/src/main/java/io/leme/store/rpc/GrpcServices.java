@@ -8,8 +8,11 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.grpc.protobuf.services.ProtoReflectionService;
+import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.leme.common.top.TrafficMeter;
 import io.leme.store.base.BytePool;
+import io.leme.store.config.MemberSettings.Security;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.ClientPort.MaintenanceServices;
@@ -141,6 +144,7 @@ final class GrpcServices {
         List<ServerServiceDefinition> all = new ArrayList<>();
         all.addAll(keyValues(headers, responseMemoryFull));
         otherServices(headers).forEach(service -> all.add(service.bindService()));
+        reflection().forEach(service -> all.add(service.bindService()));
         return services.extension().apply(all, headers);
     }
 
@@ -231,6 +235,13 @@ final class GrpcServices {
         return all;
     }
 
+    /// Server reflection, also in its deprecated version, which is the only one that Python has.
+    @SuppressWarnings("deprecation")
+    private static List<BindableService> reflection() {
+        return List.of(
+                ProtoReflectionServiceV1.newInstance(), ProtoReflectionService.newInstance());
+    }
+
     /// The services for calls from the JSON gateway. As in etcd, client certificates do not
     /// identify users there, because the gateway is the client of these calls.
     LoopbackServer gatewayLoopback(List<ServerServiceDefinition> definitions) {
@@ -289,10 +300,10 @@ final class GrpcServices {
 
     private Optional<ServerInterceptor> soleWriter(
             Function<ServerCall<?, ?>, Optional<String>> commonName) {
-        return settings.member()
-                .security()
-                .writerIdentity()
-                .map(writer -> new SoleWriterInterceptor(writer, commonName));
+        Security security = settings.member().security();
+        return security.writerIdentity()
+                .map(writer ->
+                        new SoleWriterInterceptor(writer, security.operatorIdentity(), commonName));
     }
 
     /// The interceptors that all calls pass before [#authorization], in gRPC's order: the last one
