@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("server")
 class OperatorIdentityTest {
     private static final String REFUSAL =
-            "PERMISSION_DENIED: etcdserver: permission denied: only the certificate of gateway may write; that of operator may maintain the cluster";
+            "PERMISSION_DENIED: etcdserver: permission denied: only the certificate"
+                    + " of gateway may write; that of operator may maintain the cluster";
 
     @TempDir static Path directory;
     private static RunningStore store;

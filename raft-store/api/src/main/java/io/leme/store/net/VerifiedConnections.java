@@ -72,6 +72,9 @@ public final class VerifiedConnections {
 
     private void checkAll() {
         scheduled.set(false);
+        if (open.isEmpty()) {
+            return;
+        }
         scheduleCheck();
         generation = trust.generation();
         open.forEach(this::check);

@@ -32,7 +32,8 @@ record PeerPortCheck(Security security, Urls urls) {
                         .orElse(true);
         return sameIssuer && allowsClientNames(peer.get().clientRules())
                 ? Optional.of(
-                        "which accepts certificates of clients: set --peer-cert-allowed-cn to a name that only members have")
+                        "which accepts certificates of clients: set --peer-cert-allowed-cn"
+                                + " to a name that only members have")
                 : Optional.empty();
     }
 
