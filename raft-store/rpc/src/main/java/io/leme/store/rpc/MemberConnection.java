@@ -95,7 +95,7 @@ public final class MemberConnection implements AutoCloseable {
                 return connection;
             } catch (StatusRuntimeException refused) {
                 connection.close();
-                problems.add(member.endpoint() + ": " + describe(refused));
+                problems.add(String.valueOf(connection.failure(refused).getMessage()));
             }
         }
         throw new IOException(String.join("\n", problems));
@@ -112,7 +112,9 @@ public final class MemberConnection implements AutoCloseable {
     }
 
     IOException failure(StatusRuntimeException refused) {
-        return new IOException(member.endpoint() + ": " + describe(refused), refused);
+        String text = describe(refused);
+String hint = text.equals(ConnectionFailure.CLOSED) ? "; if it runs, check http:// or https://, and the client certificate" : "";
+return new IOException(member.endpoint() + ": " + text + hint, refused);
     }
 
     /// The member's own text, or plain words for a failed connection.
