@@ -16,8 +16,8 @@ public final class TerminalMain {
         System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "WARN");
         // gRPC and Netty would warn of each failed connection. This configuration adds no handler.
-System.setProperty("java.util.logging.config.class", Object.class.getName());
-String program = System.getProperty("leme.program", "leme");
+        System.setProperty("java.util.logging.config.class", Object.class.getName());
+        String program = System.getProperty("leme.program", "leme");
         System.exit(TerminalCommands.run(program, List.of(arguments), Terminal.ofProcess()));
     }
 }

@@ -80,7 +80,11 @@ class StatusCommandTest {
         Path data = folder.resolve("leme-data");
         PkiDirectory.open(data.resolve("pki"), Clock.systemUTC(), new SecureRandom())
                 .identity("admin", CertificateProfile.client("leme-admin"));
-        Files.writeString(data.resolve("endpoints.properties"), "store=" + store.endpoint());
+        Files.writeString(
+                data.resolve("endpoints.properties"), "store=http://127.0.0.1:" + FreePorts.take());
+        Files.writeString(
+                Files.createDirectory(data.resolve("cluster")).resolve("client-urls"),
+                store.endpoint() + "\n");
 
         expect("put a b --data-dir leme-data", 1, "database space exceeded");
         expect("status", 1, "NOSPACE of test", "pki/operator.crt", "gateway has not started");

@@ -113,8 +113,11 @@ public final class MemberConnection implements AutoCloseable {
 
     IOException failure(StatusRuntimeException refused) {
         String text = describe(refused);
-String hint = text.equals(ConnectionFailure.CLOSED) ? "; if it runs, check http:// or https://, and the client certificate" : "";
-return new IOException(member.endpoint() + ": " + text + hint, refused);
+        String hint =
+                text.equals(ConnectionFailure.CLOSED)
+                        ? "; if it runs, check http:// or https://, and the client certificate"
+                        : "";
+        return new IOException(member.endpoint() + ": " + text + hint, refused);
     }
 
     /// The member's own text, or plain words for a failed connection.

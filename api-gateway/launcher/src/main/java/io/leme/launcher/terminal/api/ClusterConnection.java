@@ -205,6 +205,11 @@ public final class ClusterConnection implements AutoCloseable {
     private ObjectNode result(HttpResponse<byte[]> response) {
         int code = response.statusCode();
         Optional<ObjectNode> body = parse(response.body());
+        if (code == HttpURLConnection.HTTP_BAD_REQUEST
+                && body.isEmpty()
+                && server().startsWith("http:")) {
+            throw new TerminalFailure(server() + " probably expects TLS: use https://");
+        }
         if (code / 100 == 2) {
             return body.orElseThrow(() ->
                     new TerminalFailure(

@@ -27,8 +27,8 @@ record Remedies(ClusterSetup setup, String directory) {
 
     String reachGateway() {
         return setup == ClusterSetup.SEPARATE
-                ? "Start it, or read its log. 'leme status' with --data-dir or --endpoints asks the store itself."
-                : "Start 'leme up' there with its usual flags; if it runs, read its log.";
+                ? "Start it; if it runs, check the kubeconfig and read its log. 'leme status' with --data-dir or --endpoints asks the store itself."
+                : "Start 'leme up' on its machine with its usual flags; if it runs, read its log.";
     }
 
     /// @param mayReplace whether there is a quorum that could remove it
@@ -98,7 +98,7 @@ record Remedies(ClusterSetup setup, String directory) {
         if (setup == ClusterSetup.SEPARATE) {
             return "Put a renewed certificate into that file; the server reloads it.";
         }
-        return file.matches(".*\\bcas?\\.crt")
+        return file.matches(".*\\bca\\.crt")
                 ? "Run 'leme ca replace'."
                 : "'leme up' should have renewed it: read its log, and check that machine's clock.";
     }

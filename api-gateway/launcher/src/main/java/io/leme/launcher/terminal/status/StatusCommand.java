@@ -77,7 +77,7 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
         var remedies =
                 new Remedies(
                         ClusterSetup.ofUp(
-                                Files.exists(root.resolve("members")),
+                                Files.exists(up.data().members()),
                                 Files.exists(root.resolve("cluster/machine.json"))),
                         root.toString());
         var endpoints = new EndpointOptions(line, Optional.of(up));
