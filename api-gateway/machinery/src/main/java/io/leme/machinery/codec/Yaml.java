@@ -11,6 +11,9 @@ import io.leme.machinery.codec.syntax.YamlScalar;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// Encodes JSON trees as YAML.
 public final class Yaml {
@@ -45,19 +48,26 @@ public final class Yaml {
         return text.toByteArray();
     }
 
-    /// Quotes the strings that Kubernetes would read as something else. Jackson does not know all
-    /// forms of numbers, the merge key, and the line breaks that only an escape keeps.
+    /// Quotes the strings that Kubernetes, or a reader of YAML 1.1 or 1.2, would read as something
+    /// else. Jackson does not know all forms of numbers, times, the special keys, and the line
+    /// breaks that only an escape keeps.
     static final class YamlQuoting extends JsonGeneratorDelegate {
         /// For the factory of the generator.
         static final StringQuotingChecker NAMES =
                 new StringQuotingChecker.Default() {
                     @Override
                     public boolean needToQuoteName(String name) {
-                        return super.needToQuoteName(name)
-                                || name.equals("<<")
-                                || needsQuotes(name);
+                        return super.needToQuoteName(name) || needsQuotes(name);
                     }
                 };
+
+        /// Dates and times; numbers in base 60, of any length, or with only underscores as digits;
+        /// and the keys for merging and for a default value.
+        private static final Pattern TYPED =
+                Pattern.compile(
+                        "\\d{4}-\\d\\d?-\\d\\d?([Tt\\s][\\d\\s:.,Z+-]*+)?"
+                                + "|[-+]?(\\d[\\d_:]*+(\\.[\\d_]*+)?|\\.[\\d_]++)([eE][-+]?\\d++)?"
+                                + "|[-+]?0[box][\\p{XDigit}_]++|<<|=");
 
         private final YAMLGenerator yaml;
 
@@ -78,8 +88,37 @@ public final class Yaml {
             writeString(new String(text, offset, length));
         }
 
+        @Override
+        public void writeNumber(double value) throws IOException {
+            writeNumber(Double.toString(value));
+        }
+
+        @Override
+        public void writeNumber(float value) throws IOException {
+            writeNumber(Float.toString(value));
+        }
+
+        @Override
+        public void writeNumber(BigDecimal value) throws IOException {
+            writeNumber(value.toString());
+        }
+
+        /// YAML 1.1 reads an exponent only with a sign, and after a decimal point.
+        @Override
+        public void writeNumber(String number) throws IOException {
+            String[] parts = number.toLowerCase(Locale.ROOT).split("e", 2);
+            if (parts.length == 1) {
+                yaml.writeNumber(number);
+                return;
+            }
+            String point = parts[0].contains(".") ? "" : ".0";
+            String sign = Character.isDigit(parts[1].charAt(0)) ? "+" : "";
+            yaml.writeNumber(parts[0] + point + "e" + sign + parts[1]);
+        }
+
         private static boolean needsQuotes(String text) {
             return !YamlScalar.isString(text)
+                    || TYPED.matcher(text).matches()
                     || text.indexOf('\u0085') >= 0
                     || text.indexOf('\u2028') >= 0
                     || text.indexOf('\u2029') >= 0;
