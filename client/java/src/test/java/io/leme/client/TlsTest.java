@@ -14,6 +14,8 @@ import io.leme.client.fake.FakeEtcd;
 import io.leme.client.fake.FakeStore;
 import io.leme.client.kv.ByteSequence;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,13 +140,15 @@ final class TlsTest {
 
     @Test
     void plainTextToThePortIsNamedAsTheCause() {
-        assertFailsWith(etcd.endpoint(), ".*sent plain text.*expects TLS: use https://");
+        assertFailsWith(etcd.endpoint(), "this port probably expects TLS, so use https://");
     }
 
     @Test
     void tlsToAPlainPortIsNamedAsTheCause() throws Exception {
         try (FakeEtcd plain = FakeEtcd.start(new FakeStore())) {
-            assertFailsWith(plain.endpoint().replace("http", "https"), ".*use http://");
+            assertFailsWith(
+                    plain.endpoint().replace("http", "https"),
+                    "this port does not serve TLS, so use http://");
         }
     }
 
@@ -152,22 +156,46 @@ final class TlsTest {
     void aClosedPortIsNotTakenForOneWithTls() throws InterruptedException {
         etcd.kill();
 
-        assertFailsWith(etcd.endpoint(), "(?!.*TLS).*io exception.*");
+        assertFailsWith(etcd.endpoint(), "it was refused");
+    }
+
+    @Test
+    void anUnknownAuthorityAndAWrongNameAreNamedAsTheCause() throws IOException {
+        String url = etcd.endpoint().replace("http", "https");
+        assertFailsWith(
+                url.replace("127.0.0.1", "localhost"),
+                "the server's certificate is not valid for localhost");
+        authority = new Certificates(Files.createDirectory(folder.resolve("other")), "other");
+        assertFailsWith(url, "the server's certificate is not signed by a trusted CA");
+    }
+
+    @Test
+    void aPortThatStaysSilentIsNamed() throws IOException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                LemeClient client =
+                        LemeClient.builder()
+                                .endpoints("127.0.0.1:" + silent.getLocalPort())
+                                .requestTimeout(Duration.ofMillis(50))
+                                .build()) {
+            assertThatThrownBy(() -> client.kv().get(A))
+                    .hasMessageContaining(silent.getLocalPort() + " did not answer in time");
+        }
     }
 
     /// Repeats the request, because its timeout may expire before the client has connected.
-    private static void assertFailsWith(String endpoint, String pattern) {
+    private void assertFailsWith(String endpoint, String reason) {
+        String sentence = "the connection to " + endpoint + " failed: " + reason;
         try (LemeClient client =
                 LemeClient.builder()
                         .endpoints(endpoint)
+                        .tls(TlsMaterial.trusting(authority.authority()))
                         .requestTimeout(Duration.ofMillis(100))
                         .build()) {
             assertEventually(() ->
                     assertThatThrownBy(() -> client.kv().put(A, A))
                             .isInstanceOfSatisfying(
                                     StoreException.class,
-                                    failure ->
-                                            assertThat(failure.text()).matches("(?s)" + pattern)));
+                                    failure -> assertThat(failure.text()).isEqualTo(sentence)));
         }
     }
 }

@@ -51,6 +51,10 @@ public enum ErrorReason {
 
     /// The reason for an error text of the server, or [#OTHER].
     public static ErrorReason ofText(String text) {
+        // Leme may add who has the permission.
+        if (text.startsWith(PERMISSION_DENIED.text + ": ")) {
+            return PERMISSION_DENIED;
+        }
         return BY_TEXT.getOrDefault(text, OTHER);
     }
 

@@ -5,10 +5,8 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
-import io.netty.handler.ssl.NotSslRecordException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Converts failed gRPC calls to [StoreException]s.
@@ -20,10 +18,6 @@ public final class StoreExceptions {
 
     /// Causes may form a cycle.
     private static final int MAX_CAUSES = 32;
-
-    private static final Pattern ENDED_BY_PEER =
-            Pattern.compile(
-                    "Network closed|channel closed|http2 exception|Connection reset|Broken pipe");
 
     private StoreExceptions() {}
 
@@ -43,9 +37,11 @@ public final class StoreExceptions {
         ErrorReason reason = ErrorReason.ofText(description);
         ErrorCode code = reason == ErrorReason.OTHER ? code(status) : reason.code();
         ErrorFamily family = family(code, reason, description, kind, sent);
-        String hint = family == ErrorFamily.NOT_NOW ? tlsHint(status, endpoint) : "";
-        return new StoreException(
-                family, code, text(status, description, endpoint) + hint, status.getCause());
+        String text =
+                new ConnectionFailure(description, causes(status).toList(), endpoint)
+                        .sentence()
+                        .orElseGet(() -> text(status, description, endpoint));
+        return new StoreException(family, code, text, status.getCause());
     }
 
     /// Whether a sick member has refused a call without running it.
@@ -72,25 +68,6 @@ public final class StoreExceptions {
                 ErrorCode.INTERNAL,
                 "a library on the class path is missing or has an incompatible version: " + error,
                 error);
-    }
-
-    /// A port with TLS closes a connection in plain text, with or without an alert. The text says
-    /// "probably", because a proxy without a server behind it closes connections too.
-    private static String tlsHint(Status status, EndpointChannel endpoint) {
-        if (causes(status).anyMatch(NotSslRecordException.class::isInstance)) {
-            return "; this port does not serve TLS: use http://";
-        }
-        if (endpoint.isPlaintext() && !endpoint.looksReachable() && endedByPeer(status)) {
-            return "; the client sent plain text, and "
-                    + endpoint.endpoint().authority()
-                    + " probably expects TLS: use https://";
-        }
-        return "";
-    }
-
-    /// gRPC and the JDK tell these cases from a failure to connect by their texts alone.
-    private static boolean endedByPeer(Status status) {
-        return ENDED_BY_PEER.matcher(status.getDescription() + " " + status.getCause()).find();
     }
 
     public static StoreException closed() {
@@ -179,8 +156,12 @@ public final class StoreExceptions {
             return description;
         }
         String observed =
-                cause == null ? status.getCode().name() : String.valueOf(cause.getMessage());
-        return endpoint + ": " + (description.isEmpty() ? observed : description + ": " + observed);
+                cause == null || cause.getMessage() == null
+                        ? status.getCode().name()
+                        : String.valueOf(cause.getMessage());
+        // gRPC adds Netty's pipeline in a second line.
+        String context = description.lines().findFirst().map(line -> line + ": ").orElse("");
+        return endpoint + ": " + context + observed;
     }
 
     /// [ErrorCode] has the names of all of gRPC's codes except `OK`.

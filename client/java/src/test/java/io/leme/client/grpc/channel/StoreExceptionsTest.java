@@ -10,8 +10,15 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.netty.channel.ConnectTimeoutException;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertificateExpiredException;
 import java.util.EnumSet;
+import java.util.Map;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -111,7 +118,7 @@ final class StoreExceptionsTest {
         assertThat(StoreExceptions.of(sentResponses, CallKind.READ, true, member).text())
                 .isEqualTo("etcdserver: leader changed");
         assertThat(StoreExceptions.of(seen, CallKind.READ, true, member).text())
-                .isEqualTo("http://h:1: io exception: Connection refused");
+                .isEqualTo("the connection to http://h:1 failed: it was refused");
     }
 
     @Test
@@ -160,5 +167,36 @@ final class StoreExceptionsTest {
         for (Status.Code code : EnumSet.complementOf(EnumSet.of(Status.Code.OK))) {
             assertThat(StoreExceptions.code(code.toStatus()).name()).isEqualTo(code.name());
         }
+    }
+
+    @Test
+    void aFailedConnectionIsOneSentence() {
+        Map<Throwable, String> reasons =
+                Map.of(
+                        new UnknownHostException("h"),
+                        "the host name is unknown",
+                        new ConnectTimeoutException("after 3000 ms"),
+                        "it timed out",
+                        new ClosedChannelException(),
+                        "the server closed it",
+                        new IOException(),
+                        "it broke",
+                        new IOException("connect(..) failed: No route to host"),
+                        "No route to host",
+                        new SSLException(new CertificateExpiredException()),
+                        "the server's certificate has expired",
+                        new SSLException("error:1000045c:TLSV1_ALERT_CERTIFICATE_REQUIRED"),
+                        "the server requires a client certificate");
+        Status broken = Status.UNAVAILABLE.withDescription("io exception\nChannel Pipeline: []");
+
+        reasons.forEach((cause, reason) ->
+                assertThat(StoreExceptions.ofStreamEnd(broken.withCause(cause), member).text())
+                        .isEqualTo("the connection to http://h:1 failed: " + reason));
+    }
+
+    @Test
+    void aDenialThatSaysWhoMayWriteKeepsItsReason() {
+        assertThat(ErrorReason.ofText("etcdserver: permission denied: only a may write"))
+                .isEqualTo(ErrorReason.PERMISSION_DENIED);
     }
 }
