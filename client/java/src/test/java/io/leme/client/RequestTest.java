@@ -246,7 +246,9 @@ final class RequestTest {
 
     @Test
     void aMissingServiceIsReportedAsRejected() {
-        StoreException failure = failureOf(() -> client.maintenance().members(false));
+        StoreException failure =
+                failureOf(() ->
+                        client.maintenance().hash(client.maintenance().endpoints().get(0), 0));
 
         assertThat(failure.code()).isEqualTo(ErrorCode.UNIMPLEMENTED);
         assertThat(failure.family()).isEqualTo(ErrorFamily.REJECTED);

@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
@@ -50,6 +51,14 @@ class SeveralStoresTest {
     @AfterAll
     static void stop() {
         CLOSER.close();
+    }
+
+    @Test
+    void aGatewayDoesNotStartOnMembersOfTwoClusters() {
+        String mixed = main.endpoint() + "," + second.endpoint();
+
+        assertThatThrownBy(() -> new ConfiguredGateway(folder.resolve("mixed"), mixed).close())
+                .hasMessageContainingAll("different clusters", main.endpoint(), second.endpoint());
     }
 
     @Test

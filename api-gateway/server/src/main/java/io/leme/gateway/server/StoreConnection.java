@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.client.LemeClient;
+import io.leme.client.config.Endpoint;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.TlsMaterial;
 import io.leme.client.error.Await;
@@ -10,14 +11,20 @@ import io.leme.client.kv.Compare;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.client.maintenance.Maintenance;
+import io.leme.client.maintenance.MemberStatus;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// The client of the store, with checks whether the store can be used.
@@ -27,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 record StoreConnection(LemeClient client, ByteSequence probedKey) implements AutoCloseable {
     /// For each watch of the store, which keeps further events in its history.
     private static final long WATCH_BUFFER_BYTES = 2 << 20;
+
+    /// For the other members after the first has answered.
+    private static final long STATUS_WAIT_MILLIS = 3000;
 
     /// Creates the client; connections are opened on first use.
     ///
@@ -90,13 +100,13 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
             client.kv().get(probedKey);
             return Optional.empty();
         } catch (StoreException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(e.text());
         }
     }
 
     /// Checks that at least one member answers. The client does not retry a request to a single
     /// member, so an untrusted certificate is reported at once. All are asked together, so that a
-    /// silent one does not delay the start.
+    /// silent one delays the start only briefly.
     private void requireMember() {
         Maintenance members = client.maintenance();
         var statuses = members.endpoints().stream().map(members::statusAsync).toList();
@@ -104,10 +114,16 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
         for (var status : statuses) {
             var _ = status.thenRun(() -> answered.complete(true));
         }
-        var _ =
+        var all =
                 CompletableFuture.allOf(statuses.toArray(CompletableFuture<?>[]::new))
-                        .whenComplete((_, _) -> answered.complete(false));
+                        .handle((_, _) ->
+                                answered.complete(
+                                        statuses.stream()
+                                                .anyMatch(
+                                                        each -> !each.isCompletedExceptionally())));
         if (Await.answer(answered)) {
+            Await.answer(all.completeOnTimeout(false, STATUS_WAIT_MILLIS, TimeUnit.MILLISECONDS));
+            requireOneCluster(members.endpoints(), statuses);
             return;
         }
         @Nullable StoreException failure = null;
@@ -123,6 +139,23 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
         }
         if (failure != null) {
             throw failure;
+        }
+    }
+
+    /// The client would keep to one of the clusters, but perhaps to another at the next start.
+    private static void requireOneCluster(
+            List<Endpoint> endpoints, List<CompletableFuture<MemberStatus>> statuses) {
+        Map<Long, String> clusters = new LinkedHashMap<>();
+        for (int i = 0; i < endpoints.size(); i++) {
+            if (statuses.get(i).state() == Future.State.SUCCESS) {
+                long id = statuses.get(i).resultNow().identity().clusterId();
+                clusters.putIfAbsent(id, "%s is in %x".formatted(endpoints.get(i), id));
+            }
+        }
+        if (clusters.size() > 1) {
+            throw new StartupException(
+                    "the store's endpoints belong to different clusters (%s): list those of one"
+                            .formatted(String.join(", ", clusters.values())));
         }
     }
 

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Trusted authorities and client certificate, as PEM files.
 ///
-/// The client reads the files when it is built, and checks them for changes once a minute, so that
-/// certificates can be replaced without a restart. New connections use the new files; existing
-/// connections stay open.
+/// The client reads the files when it is built, and checks them for changes every second, so that
+/// certificates can be replaced without a restart. After the client's certificate has changed, new
+/// calls use a new connection, and open ones finish on the old one.
 ///
 /// @param certificateAuthorities trusted authorities of server certificates; null for those of the
 ///   platform

@@ -25,6 +25,9 @@ public interface WatchListener {
     /// The connection broke. The watcher resumes by itself.
     default void onDisconnected(StoreException cause) {}
 
+    /// The watcher has resumed after [#onDisconnected].
+    default void onResumed() {}
+
     /// The watcher has ended, for whatever reason. This is the last call.
     default void onClosed() {}
 }

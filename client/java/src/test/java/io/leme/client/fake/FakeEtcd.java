@@ -6,8 +6,13 @@ import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCredentials;
+import io.grpc.Status;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.leme.wire.rpc.ClusterGrpc;
+import io.leme.wire.rpc.MemberListRequest;
+import io.leme.wire.rpc.MemberListResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,6 +34,7 @@ public final class FakeEtcd implements AutoCloseable {
     private final FakeLease lease;
     private Server server;
     private int port;
+    private volatile long clusterId = 1;
 
     private FakeEtcd(FakeStore store, ServerCredentials credentials, String inProcessName) {
         this.store = store;
@@ -78,6 +84,7 @@ public final class FakeEtcd implements AutoCloseable {
         return builder()
                 .addService(new FakeKv(store, faults, probes))
                 .addService(new FakeAuth(faults))
+                .addService(new MemberListService())
                 .addService(watch)
                 .addService(lease)
                 .addService(new FakeMaintenance(store, faults))
@@ -97,6 +104,13 @@ public final class FakeEtcd implements AutoCloseable {
         server.shutdownNow();
         server.awaitTermination();
         watch.forgetStreams();
+    }
+
+    /// Comes back on its port as a member of this cluster; with 0, it refuses to name one.
+    public void restartIn(long cluster) throws IOException, InterruptedException {
+        kill();
+        clusterId = cluster;
+        start();
     }
 
     public String endpoint() {
@@ -122,5 +136,21 @@ public final class FakeEtcd implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         kill();
+    }
+
+    private final class MemberListService extends ClusterGrpc.ClusterImplBase {
+        @Override
+        public void memberList(
+                MemberListRequest request, StreamObserver<MemberListResponse> client) {
+            if (clusterId == 0) {
+                client.onError(Status.PERMISSION_DENIED.asRuntimeException());
+                return;
+            }
+            client.onNext(
+                    MemberListResponse.newBuilder()
+                            .setHeader(store.header().toBuilder().setClusterId(clusterId))
+                            .build());
+            client.onCompleted();
+        }
     }
 }

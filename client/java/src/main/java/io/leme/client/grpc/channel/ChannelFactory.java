@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates the gRPC channels of one client, with its TLS and keepalive settings.
 final class ChannelFactory implements AutoCloseable {
     private final ClientSettings settings;
+    private final ClusterPin pin;
     private final @Nullable ReloadingTlsCredentials tlsCredentials;
     private final @Nullable UserAuthentication authentication;
 
@@ -40,6 +41,7 @@ final class ChannelFactory implements AutoCloseable {
             ScheduledExecutorService timer,
             @Nullable UserAuthentication authentication) {
         this.settings = settings;
+        this.pin = new ClusterPin(settings);
         this.authentication = authentication;
         this.tlsCredentials = needsTls(settings) ? loadCredentials(settings, timer) : null;
     }
@@ -55,7 +57,7 @@ final class ChannelFactory implements AutoCloseable {
         TlsMaterial configured = settings.tls();
         TlsMaterial material = configured == null ? TlsMaterial.platform() : configured;
         try {
-            return ReloadingTlsCredentials.load(material, timer);
+            return new ReloadingTlsCredentials(material, timer);
         } catch (IOException | GeneralSecurityException unreadable) {
             throw new IllegalArgumentException(
                     "the TLS files can't be read: " + unreadable, unreadable);
@@ -74,6 +76,9 @@ final class ChannelFactory implements AutoCloseable {
     /// The last one comes first to a call: the observer sees the requests for tokens too.
     private List<ClientInterceptor> interceptors(Endpoint endpoint, OpenCalls calls) {
         List<ClientInterceptor> interceptors = new ArrayList<>();
+        if (settings.endpoints().size() > 1) {
+            interceptors.add(pin.interceptor(endpoint));
+        }
         CallObserver observer = settings.observer();
         if (observer != null) {
             interceptors.add(new CallObservation(observer, endpoint));
@@ -98,18 +103,25 @@ final class ChannelFactory implements AutoCloseable {
 
     private ManagedChannel overNetwork(Endpoint endpoint, List<ClientInterceptor> interceptors) {
         Timing timing = settings.timing();
-        return NettyChannelBuilder.forAddress(
-                        endpoint.host(), endpoint.port(), credentials(endpoint))
-                .directExecutor()
-                .intercept(interceptors)
-                .userAgent(settings.userAgent())
-                .maxInboundMessageSize(Integer.MAX_VALUE)
-                .keepAliveTime(timing.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(timing.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
-                .withOption(
-                        ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                        Math.toIntExact(timing.connectTimeout().toMillis()))
-                .build();
+        ManagedChannel channel =
+                NettyChannelBuilder.forAddress(
+                                endpoint.host(), endpoint.port(), credentials(endpoint))
+                        .directExecutor()
+                        .intercept(interceptors)
+                        .userAgent(settings.userAgent())
+                        .maxInboundMessageSize(Integer.MAX_VALUE)
+                        .keepAliveTime(timing.keepAliveTime().toMillis(), TimeUnit.MILLISECONDS)
+                        .keepAliveTimeout(
+                                timing.keepAliveTimeout().toMillis(), TimeUnit.MILLISECONDS)
+                        .withOption(
+                                ChannelOption.CONNECT_TIMEOUT_MILLIS,
+                                Math.toIntExact(timing.connectTimeout().toMillis()))
+                        .build();
+        if (tlsCredentials != null) {
+            // A store may drop the CA of the old certificate, and with it the calls in flight.
+            tlsCredentials.onNewIdentity(channel::enterIdle);
+        }
+        return channel;
     }
 
     /// Whether the endpoint is reached over the network without TLS.

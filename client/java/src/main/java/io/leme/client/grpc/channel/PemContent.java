@@ -13,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -31,7 +32,10 @@ final class PemContent {
                             + "((?:[^-]|-(?!----))*+)-----END \\1-----",
                     Pattern.MULTILINE);
 
+    private static final Pattern MARKER = Pattern.compile("(?m)^[ \\t]*-{3,}(BEGIN|END)");
+
     private final Path file;
+    private final String text;
     private final byte[] content;
     private final List<MatchResult> blocks;
 
@@ -40,9 +44,20 @@ final class PemContent {
         this.content = Files.readAllBytes(file);
         boolean wide =
                 content.length > 1 && (content[0] & 0xFE) == 0xFE && (content[1] & 0xFE) == 0xFE;
-        String text =
+        this.text =
                 new String(content, wide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
         this.blocks = BLOCK.matcher(text).results().toList();
+    }
+
+    /// Names the first block whose `BEGIN` or `END` line is damaged or missing.
+    Optional<String> incompleteBlock() {
+        String outside =
+                BLOCK.matcher(text).replaceAll(block -> block.group().replaceAll("[^\n]+", ""));
+        return MARKER.matcher(outside)
+                .results()
+                .findFirst()
+                .map(marker -> outside.substring(0, marker.end()).lines().count())
+                .map(line -> file + " has an incomplete PEM block in line " + line);
     }
 
     /// All certificates in their order; at least one. The file may also be in DER format.

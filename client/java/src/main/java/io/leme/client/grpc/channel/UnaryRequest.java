@@ -114,6 +114,9 @@ final class UnaryRequest<ReqT, RespT, T> {
                 CallOptions.DEFAULT
                         .withStreamTracerFactory(tracer)
                         .withDeadlineAfter(nanosLeft(), TimeUnit.NANOSECONDS);
+        if (oneMember) {
+            options = options.withOption(ClusterPin.EXEMPT, true);
+        }
         ClientCall<ReqT, RespT> call =
                 member.channel()
                         .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);

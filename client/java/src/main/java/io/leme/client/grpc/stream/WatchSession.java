@@ -107,7 +107,10 @@ final class WatchSession implements Watcher {
 
     void onCreated(long assignedId, long revision) {
         connected = true;
-        disconnectReported = false;
+        if (disconnectReported) {
+            disconnectReported = false;
+            enqueue(SIGNAL_BYTES, listener::onResumed);
+        }
         watchId = assignedId;
         requestedRevision = resumeRevision;
         if (resumeRevision == 0) {

@@ -1,19 +1,22 @@
 package io.leme.client.grpc.channel;
 
-import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.grpc.Grpc;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.grpc.StatusRuntimeException;
+import io.grpc.Status;
 import io.grpc.TlsServerCredentials;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
+import io.leme.client.config.ClientSettings;
+import io.leme.client.config.Endpoint;
+import io.leme.client.config.EndpointPolicy;
+import io.leme.client.config.Timing;
 import io.leme.client.config.TlsMaterial;
 import io.leme.client.fake.Certificates;
 import io.leme.wire.rpc.KVGrpc;
@@ -23,14 +26,18 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
-import java.util.concurrent.ScheduledExecutorService;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,52 +46,95 @@ import org.junit.jupiter.api.io.TempDir;
 final class ReloadingTlsCredentialsTest {
     @TempDir private Path folder;
 
+    private final AtomicReference<String> shown = new AtomicReference<>();
+    private final ManualTimer timer = new ManualTimer();
+    private Certificates authority;
+    private Server server;
+
+    @BeforeEach
+    void start() throws IOException {
+        authority = new Certificates(folder, "authority");
+        server = server(authority, authority.authority(), shown);
+    }
+
+    @AfterEach
+    void stop() {
+        timer.shutdownNow();
+        server.shutdownNow();
+    }
+
     @Test
-    void newConnectionsUseTheCurrentCertificateFile() throws Exception {
-        Certificates authority = new Certificates(folder, "authority");
+    void theNextCallShowsANewCertificateOnceItMatchesTheKey() throws IOException {
         Certificates.Identity own = authority.issue("client", "before");
-        Path trusted = authority.authority();
-        TlsMaterial material =
-                TlsMaterial.trusting(trusted).withIdentity(own.certificate(), own.key());
-        AtomicReference<String> shown = new AtomicReference<>();
-        Server server = server(authority, trusted, shown);
-        ScheduledExecutorService timer = new FastTimer();
-        try (ReloadingTlsCredentials identity = ReloadingTlsCredentials.load(material, timer)) {
-            call(server, identity);
+        Certificates.Identity next = authority.issue("next", "after");
+        try (EndpointPool pool = pool(authority.authority(), own)) {
+            Files.copy(next.key(), own.key(), StandardCopyOption.REPLACE_EXISTING);
+            timer.tasks.forEach(Runnable::run);
+            assertThat(connects(pool)).isTrue();
             assertThat(shown).hasValue("CN=before");
 
-            authority.issue("client", "after");
-            markChanged(own);
-
-            assertEventually(() -> {
-                call(server, identity);
-                assertThat(shown).hasValue("CN=after");
-            });
-        } finally {
-            timer.shutdownNow();
-            server.shutdownNow();
+            Files.copy(next.certificate(), own.certificate(), StandardCopyOption.REPLACE_EXISTING);
+            timer.tasks.forEach(Runnable::run);
+            eventually(() -> connects(pool) && shown.get().equals("CN=after"));
         }
     }
 
-    /// Runs every 20 ms the tasks that are scheduled for every minute.
-    private static final class FastTimer extends ScheduledThreadPoolExecutor {
-        FastTimer() {
+    @Test
+    void anAuthorityThatIsAddedToTheFileIsTrusted() throws IOException {
+        Path trusted =
+                new Certificates(Files.createDirectory(folder.resolve("old")), "old").authority();
+        try (EndpointPool pool = pool(trusted, authority.issue("client", "client"))) {
+            assertThat(connects(pool)).isFalse();
+
+            Files.write(
+                    trusted, Files.readAllBytes(authority.authority()), StandardOpenOption.APPEND);
+            timer.tasks.forEach(Runnable::run);
+            eventually(() -> connects(pool));
+        }
+    }
+
+    @Test
+    void aFileThatIsCutOffDropsNoAuthority() throws IOException {
+        Path other =
+                new Certificates(Files.createDirectory(folder.resolve("new")), "new").authority();
+        Path trusted = authority.authority();
+        try (EndpointPool pool = pool(trusted, authority.issue("client", "client"))) {
+            Files.writeString(
+                    trusted, Files.readString(other) + Files.readString(trusted).substring(0, 99));
+            timer.tasks.forEach(Runnable::run);
+
+            assertThat(connects(pool)).isTrue();
+        }
+    }
+
+    private EndpointPool pool(Path trusted, Certificates.Identity own) {
+        var settings =
+                new ClientSettings(
+                        List.of(Endpoint.parse("https://127.0.0.1:" + server.getPort())),
+                        TlsMaterial.trusting(trusted).withIdentity(own.certificate(), own.key()),
+                        Timing.standard().withConnectTimeout(Duration.ofMinutes(4)),
+                        EndpointPolicy.STICKY,
+                        "test",
+                        1,
+                        null);
+        return new EndpointPool(settings, timer, System::nanoTime, null);
+    }
+
+    /// Leaves the periodic tasks to the test.
+    private static final class ManualTimer extends ScheduledThreadPoolExecutor {
+        private final List<Runnable> tasks = new ArrayList<>();
+
+        ManualTimer() {
             super(1);
         }
 
         @Override
         public ScheduledFuture<?> scheduleWithFixedDelay(
                 Runnable command, long initialDelay, long delay, TimeUnit unit) {
-            assertThat(unit.toMinutes(delay)).isEqualTo(1);
-            return super.scheduleWithFixedDelay(command, 20, 20, TimeUnit.MILLISECONDS);
+            assertThat(unit.toSeconds(delay)).isEqualTo(1);
+            tasks.add(command);
+            return schedule(command, 1, TimeUnit.DAYS);
         }
-    }
-
-    /// Sets a later modification time, because file systems store it coarsely and the test is fast.
-    private static void markChanged(Certificates.Identity files) throws IOException {
-        FileTime later = FileTime.from(Instant.now().plusSeconds(5));
-        Files.setLastModifiedTime(files.key(), later);
-        Files.setLastModifiedTime(files.certificate(), later);
     }
 
     private static Server server(
@@ -124,18 +174,9 @@ final class ReloadingTlsCredentialsTest {
     }
 
     /// Calls a service without methods: the handshake is enough.
-    private static void call(Server server, ReloadingTlsCredentials identity) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress(
-                                "127.0.0.1", server.getPort(), identity.credentials())
-                        .build();
-        try {
-            KVGrpc.newBlockingStub(channel).range(RangeRequest.getDefaultInstance());
-        } catch (StatusRuntimeException unimplemented) {
-            assertThat(unimplemented.getStatus().getCode())
-                    .isEqualTo(io.grpc.Status.Code.UNIMPLEMENTED);
-        } finally {
-            channel.shutdownNow();
-        }
+    private static boolean connects(EndpointPool pool) {
+        var stub = KVGrpc.newBlockingStub(pool.first().channel());
+        Throwable failure = catchThrowable(() -> stub.range(RangeRequest.getDefaultInstance()));
+        return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED;
     }
 }
