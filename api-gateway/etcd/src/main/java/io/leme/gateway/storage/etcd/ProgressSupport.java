@@ -36,6 +36,10 @@ final class ProgressSupport {
     private long nextQueryNanos;
     private boolean queried;
 
+    /// Whether a member is at 3.7 or later. The others are then at 3.6 at least, so one that is
+    /// lost does not have to answer.
+    private volatile boolean recentCluster;
+
     ProgressSupport(Maintenance maintenance, LongSupplier nanoTime, Duration firstWait) {
         this.firstWait = firstWait;
         this.nanoTime = nanoTime;
@@ -45,10 +49,11 @@ final class ProgressSupport {
 
     /// Whether all members are known to send correct progress.
     boolean isReliable() {
-        if (known.size() < maintenance.endpoints().size()) {
+        if (!recentCluster && known.size() < maintenance.endpoints().size()) {
             queryVersions();
         }
-        return known.size() == maintenance.endpoints().size() && !known.containsValue(false);
+        return (recentCluster || known.size() == maintenance.endpoints().size())
+                && !known.containsValue(false);
     }
 
     /// @param version such as `3.5.13`; an unreadable version counts as unreliable
@@ -113,6 +118,9 @@ final class ProgressSupport {
 
     private void record(Endpoint endpoint, String version) {
         known.put(endpoint, isReliableVersion(version));
+        if (version.matches("3\\.([7-9]|\\d\\d)\\..*")) {
+            recentCluster = true;
+        }
         if (!isReliableVersion(version)) {
             LOG.info(
                     "{} is version {}, with unreliable watch progress: lists bypass the cache.",

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressSupportTest {
     @Test
@@ -23,15 +25,34 @@ class ProgressSupportTest {
         assertThat(silent.status()).isNotDone();
     }
 
+    @ParameterizedTest
+    @CsvSource({"3.7.5,true", "3.5.21,false"})
+    void aLostMemberMattersOnlyIfItMayHaveAnOldVersion(String version, boolean reliable) {
+        var status =
+                new MemberStatus(
+                        new MemberStatus.Identity(1, 1, 1),
+                        version,
+                        new MemberStatus.Size(0, 0),
+                        new MemberStatus.RaftPosition(1, 1, 1, 1),
+                        false,
+                        List.of());
+        var members = new SilentMember(CompletableFuture.completedFuture(status));
+
+        assertThat(new ProgressSupport(members, () -> 0, Duration.ZERO).isReliable())
+                .isEqualTo(reliable);
+    }
+
+    /// Two members, of which the second never answers.
     private record SilentMember(CompletableFuture<MemberStatus> status) implements Maintenance {
         @Override
         public List<Endpoint> endpoints() {
-            return List.of(Endpoint.parse("http://127.0.0.1:1"));
+            return List.of(
+                    Endpoint.parse("http://127.0.0.1:1"), Endpoint.parse("http://127.0.0.1:2"));
         }
 
         @Override
         public CompletableFuture<MemberStatus> statusAsync(Endpoint endpoint) {
-            return status;
+            return endpoint.port() == 1 ? status : new CompletableFuture<>();
         }
 
         @Override
