@@ -8,13 +8,15 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a task periodically on its own thread. A failed run is logged, and the next one follows as
-/// scheduled.
+/// Runs a task periodically on its own thread. After a failed run the next one follows as
+/// scheduled. A failure is logged unless the run before has failed in the same way.
 public final class PeriodicTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
     private final ScheduledExecutorService timer;
     private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
+
+    private String lastFailure = "";
 
     private PeriodicTask(String name) {
         timer =
@@ -45,10 +47,12 @@ public final class PeriodicTask implements AutoCloseable {
                 task.run();
                 return true;
             });
+            lastFailure = "";
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
-            if (!timer.isShutdown()) {
+            if (!timer.isShutdown() && !lastFailure.equals(e.toString())) {
+                lastFailure = e.toString();
                 LOG.warn("{} failed and will be retried: {}", name, e.toString());
                 LOG.debug("The failure of {}:", name, e);
             }

@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
@@ -9,6 +10,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -17,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /// Repeats an operation with growing pauses, without a time limit, until the store is available:
 /// the store may start later than the gateway, or need long to load its data. The reason is logged
-/// every few seconds. Failures that a retry can't fix are thrown at once.
+/// after a few seconds, and when it changes. Failures that a retry can't fix are thrown at once.
 final class StoreRetry {
     private static final Logger LOG = LoggerFactory.getLogger(StoreRetry.class);
     private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
@@ -34,8 +36,14 @@ final class StoreRetry {
     /// @param attempt throws [StoreException] or [ApiException] when it fails
     void untilDone(Runnable attempt) throws InterruptedException {
         var reason = new AtomicReference<>("it has not answered yet");
+        var logged = new AtomicReference<>("");
         PeriodicTask.Task logReason =
-                () -> LOG.info("Waiting for the store at {}: {}", store, reason.get());
+                () -> {
+                    String now = reason.get();
+                    if (!Objects.equals(logged.getAndSet(now), now)) {
+                        LOG.info("Waiting for the store at {}: {}", store, now);
+                    }
+                };
         try (var _ = PeriodicTask.start("store-wait", LOG_INTERVAL, logReason)) {
             Duration pause = FIRST_PAUSE;
             while (true) {
@@ -46,13 +54,29 @@ final class StoreRetry {
                     if (!isRetryable(failure)) {
                         throw failure;
                     }
-                    reason.set(String.valueOf(failure.getMessage()));
+                    reason.set(text(failure));
                 }
                 Thread.sleep(pause);
                 Duration longer = pause.multipliedBy(2);
                 pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
             }
         }
+    }
+
+    /// The message of a failure, without the client's codes.
+    static String text(Exception failure) {
+        return failure instanceof StoreException known
+                ? known.text()
+                : String.valueOf(failure.getMessage());
+    }
+
+    /// Whether the store could not be reached, or has no leader.
+    static boolean isOutage(Throwable failure) {
+        return causes(failure)
+                .anyMatch(each ->
+                        each instanceof StoreException known
+                                && (known.code() == ErrorCode.UNAVAILABLE
+                                        || known.code() == ErrorCode.DEADLINE_EXCEEDED));
     }
 
     /// Whether a retry may succeed.

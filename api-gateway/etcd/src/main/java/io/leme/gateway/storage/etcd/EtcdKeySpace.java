@@ -40,7 +40,10 @@ import org.slf4j.LoggerFactory;
 /// A conditional write is one transaction: it compares the key's modRevision, then writes, else
 /// reads. A write conflict therefore returns the newer state without a second round trip.
 public final class EtcdKeySpace implements KeySpace {
+    private static final Logger LOG = LoggerFactory.getLogger(EtcdKeySpace.class);
+
     private final LemeClient client;
+    private final OutageLog outages;
     private final LongSupplier nanoTime;
     private final ProgressSupport progress;
     private final @Nullable SharedLeases leases;
@@ -49,6 +52,7 @@ public final class EtcdKeySpace implements KeySpace {
         this(
                 client,
                 new ProgressSupport(client.maintenance(), nanoTime, ProgressSupport.FIRST_WAIT),
+                new OutageLog(LOG::info),
                 null,
                 nanoTime);
     }
@@ -56,11 +60,13 @@ public final class EtcdKeySpace implements KeySpace {
     private EtcdKeySpace(
             LemeClient client,
             ProgressSupport progress,
+            OutageLog outages,
             @Nullable SharedLeases leases,
             LongSupplier nanoTime) {
         this.client = client;
         this.nanoTime = nanoTime;
         this.progress = progress;
+        this.outages = outages;
         this.leases = leases;
     }
 
@@ -71,6 +77,7 @@ public final class EtcdKeySpace implements KeySpace {
         return new EtcdKeySpace(
                 client,
                 progress,
+                outages,
                 new SharedLeases(
                         seconds -> client.leases().grant(seconds).id(), nanoTime, ttl, reuse),
                 nanoTime);
@@ -160,7 +167,8 @@ public final class EtcdKeySpace implements KeySpace {
                         .withPrevious(listener.needsPreviousValues())
                         .withProgressNotify(true)
                         .withOwnStream(true);
-        return new EtcdFeed(client.watches().watch(request, new FeedListener(listener)), progress);
+        return new EtcdFeed(
+                client.watches().watch(request, new FeedListener(listener, outages)), progress);
     }
 
     private Attempt attempt(
@@ -271,8 +279,8 @@ public final class EtcdKeySpace implements KeySpace {
     ///
     /// Threads: the client makes one call at a time. While the listener waits for room in its
     /// buffer, the client reads nothing more from this feed's stream.
-    private record FeedListener(KeySpace.Listener listener) implements WatchListener {
-        private static final Logger LOG = LoggerFactory.getLogger(EtcdKeySpace.class);
+    private record FeedListener(KeySpace.Listener listener, OutageLog outages)
+            implements WatchListener {
 
         @Override
         public void onEvents(WatchBatch batch) {
@@ -306,7 +314,17 @@ public final class EtcdKeySpace implements KeySpace {
 
         @Override
         public void onDisconnected(StoreException cause) {
-            LOG.info("The watch of the store is interrupted and will resume: {}", cause.text());
+            outages.onInterrupted(this, cause.text());
+        }
+
+        @Override
+        public void onResumed() {
+            outages.onResumed(this);
+        }
+
+        @Override
+        public void onClosed() {
+            outages.forget(this);
         }
 
         private void forward(List<WatchEvent> events) throws InterruptedException {

@@ -8,19 +8,27 @@ import io.leme.gateway.telemetry.RequestMeasurement;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Serves `/healthz`, `/livez` or `/readyz`: `ok`, or one line for each check if one fails or
 /// `?verbose` is set. `?exclude=NAME` skips a check, and `/readyz/NAME` runs a single one.
-///
-/// @param name of the probe, such as `readyz`
-public record HealthHandler(String name, List<HealthCheck> checks) implements Handler {
+public final class HealthHandler implements Handler {
     private static final Logger LOG = LoggerFactory.getLogger(HealthHandler.class);
     private static final int FAILED = 500;
 
-    public HealthHandler {
-        checks = List.copyOf(checks);
+    private final String name;
+    private final List<HealthCheck> checks;
+
+    /// The checks whose failure has been logged, because a load balancer asks every few seconds.
+    private final Set<String> failing = ConcurrentHashMap.newKeySet();
+
+    /// @param name of the probe, such as `readyz`
+    public HealthHandler(String name, List<HealthCheck> checks) {
+        this.name = name;
+        this.checks = List.copyOf(checks);
     }
 
     /// The paths that run a single check.
@@ -83,7 +91,11 @@ public record HealthHandler(String name, List<HealthCheck> checks) implements Ha
     private boolean passes(HealthCheck check) {
         Optional<String> fault = check.fault().get();
         RequestMeasurement.recordHealthCheck(name, check.name(), fault.isEmpty());
-        fault.ifPresent(reason -> LOG.info("{} check {} failed: {}", name, check.name(), reason));
+        if (fault.isEmpty()) {
+            failing.remove(check.name());
+        } else if (failing.add(check.name())) {
+            LOG.info("{} check {} failed: {}", name, check.name(), fault.get());
+        }
         return fault.isEmpty();
     }
 }
