@@ -35,15 +35,25 @@ public final class ServiceAccountTokens implements Authenticator {
     private static final Duration EXTENDED_LIFETIME = Duration.ofDays(365);
     private static final String USER_PREFIX = "system:serviceaccount:";
 
-    private final TokenKeys keys;
     private final TokenScope scope;
     private final InstantSource clock;
     private final Supplier<UUID> ids;
     private final TokenSubjects subjects;
-    private final SignedPayloads signed;
+    private volatile KeysInUse current;
 
-    /// Computed for the first token, because it takes a signature, which would delay the start.
-    private volatile @Nullable Map<String, String> header;
+    /// Keys, and what has been computed with them.
+    private static final class KeysInUse {
+        private final TokenKeys keys;
+        private final SignedPayloads signed;
+
+        /// Computed for the first token, because it takes a signature, which would delay the start.
+        private volatile @Nullable Map<String, String> header;
+
+        KeysInUse(TokenKeys keys, InstantSource clock) {
+            this.keys = keys;
+            this.signed = new SignedPayloads(clock);
+        }
+    }
 
     /// @param ids generates the ids of tokens
     public ServiceAccountTokens(
@@ -52,12 +62,16 @@ public final class ServiceAccountTokens implements Authenticator {
             InstantSource clock,
             Supplier<UUID> ids,
             TokenObjects objects) {
-        this.keys = keys;
         this.scope = scope;
         this.clock = clock;
         this.ids = ids;
         this.subjects = new TokenSubjects(objects, clock);
-        this.signed = new SignedPayloads(clock);
+        this.current = new KeysInUse(keys, clock);
+    }
+
+    /// Replaces the keys, and has all signatures verified again.
+    public void use(TokenKeys keys) {
+        current = new KeysInUse(keys, clock);
     }
 
     /// The names of the gateway as an audience.
@@ -77,12 +91,12 @@ public final class ServiceAccountTokens implements Authenticator {
 
     /// The public keys that verify tokens, as a JSON Web Key Set.
     public ObjectNode publicKeys() {
-        return JsonWebKeys.set(keys.verifying());
+        return JsonWebKeys.set(current.keys.verifying());
     }
 
     /// The algorithms of all keys.
     public List<String> algorithms() {
-        return keys.verifying().stream()
+        return current.keys.verifying().stream()
                 .map(key -> SigningAlgorithm.of(key).name())
                 .distinct()
                 .sorted()
@@ -101,12 +115,13 @@ public final class ServiceAccountTokens implements Authenticator {
                 .add(
                         "authentication.kubernetes.io/issued-credential-id",
                         "JTI=" + payload.path("jti").asText());
-        Map<String, String> known = header;
+        KeysInUse used = current;
+        Map<String, String> known = used.header;
         if (known == null) {
-            known = keys.header();
-            header = known;
+            known = used.keys.header();
+            used.header = known;
         }
-        return keys.sign(known, payload.toString());
+        return used.keys.sign(known, payload.toString());
     }
 
     private ObjectNode payload(ServiceAccountClaims claims) {
@@ -156,7 +171,8 @@ public final class ServiceAccountTokens implements Authenticator {
 
     /// Empty for the tokens of other issuers, whose signatures are not looked at.
     private Optional<JsonNode> signedPayload(String text) throws AccessRuleException {
-        Optional<JsonNode> known = signed.find(text);
+        KeysInUse used = current;
+        Optional<JsonNode> known = used.signed.find(text);
         if (known.isPresent()) {
             return known;
         }
@@ -164,10 +180,10 @@ public final class ServiceAccountTokens implements Authenticator {
         if (token.isEmpty()) {
             return Optional.empty();
         }
-        if (!keys.haveSigned(token.get())) {
+        if (!used.keys.haveSigned(token.get())) {
             throw new AccessRuleException("invalid signature");
         }
-        signed.add(text, token.get().payload());
+        used.signed.add(text, token.get().payload());
         return Optional.of(token.get().payload());
     }
 

@@ -28,6 +28,11 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
                 .orElse(Map.of());
     }
 
+    /// Whether new tokens are accepted.
+    public boolean verifyOwnTokens() {
+        return !header().isEmpty();
+    }
+
     /// Returns a token with this payload.
     String sign(Map<String, String> header, String payload) {
         try {

@@ -4,6 +4,7 @@ import io.leme.common.tls.Identity;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
+import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -81,6 +83,18 @@ public final class ReloadedFile<T> implements Supplier<T> {
     @Override
     public T get() {
         return value;
+    }
+
+    /// Reports each new value, until the result is closed.
+    public PeriodicTask follow(String thread, Consumer<T> changed) {
+        return PeriodicTask.start(
+                thread,
+                INTERVAL,
+                () -> {
+                    if (reload()) {
+                        changed.accept(value);
+                    }
+                });
     }
 
     /// Checks the files, and returns the value.

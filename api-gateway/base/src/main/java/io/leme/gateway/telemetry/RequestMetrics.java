@@ -10,11 +10,14 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /// Counts requests and measures their duration. Thread-safe.
@@ -192,6 +195,21 @@ public final class RequestMetrics {
 
     public void bind(StateMetrics state) {
         state.bindTo(families(), new MetricFamilies(apart.getPrometheusRegistry()));
+    }
+
+    /// @param expiries by file; asked at each scrape
+    public void bindCertificates(Supplier<Map<Path, Instant>> expiries) {
+        families()
+                .observeValues(
+                        "leme_certificate_expiry_timestamp_seconds",
+                        "When the first certificate in a file expires.",
+                        series ->
+                                expiries.get()
+                                        .forEach((file, end) ->
+                                                series.call(
+                                                        (double) end.getEpochSecond(),
+                                                        file.toString())),
+                        "file");
     }
 
     /// For the other classes of metrics, which are scraped with these.

@@ -68,6 +68,11 @@ public final class ConfiguredEncryption implements Encryption {
     }
 
     @Override
+    public String configurationHash() {
+        return active.hash();
+    }
+
+    @Override
     public boolean hasHealthCheck() {
         return checked;
     }

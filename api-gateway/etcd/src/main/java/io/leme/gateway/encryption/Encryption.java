@@ -20,6 +20,11 @@ public interface Encryption extends AutoCloseable {
     /// Sets what runs when values that were unreadable may have become readable.
     default void onNewKeys(Runnable listener) {}
 
+    /// That of the configuration in effect; empty if there is none.
+    default String configurationHash() {
+        return "";
+    }
+
     /// Whether there are plugins, or a reload may bring some.
     default boolean hasHealthCheck() {
         return false;

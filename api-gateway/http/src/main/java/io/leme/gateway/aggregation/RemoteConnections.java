@@ -8,7 +8,6 @@ import io.leme.gateway.outbound.OutboundRequest;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.pki.PkiException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
@@ -18,44 +17,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Connects to an aggregated API server, with the gateway's current certificate.
 ///
-/// Threads: the availability check calls [#renew] before other threads use the connections.
+/// Threads: any.
 public final class RemoteConnections {
-    private static final Logger LOG = LoggerFactory.getLogger(RemoteConnections.class);
 
     private final OutboundClient client = new OutboundClient();
     private final RemoteApi api;
     private final ServiceResolver services;
     private final Supplier<Optional<Identity>> identity;
-    private volatile Optional<Identity> shown = Optional.empty();
-    private volatile boolean renewed;
+
     private volatile @Nullable List<X509Certificate> authorities;
 
-    /// @param identity reads the certificate of the front proxy
+    /// @param identity gives the certificate of the front proxy for each request
     RemoteConnections(
             RemoteApi api, ServiceResolver services, Supplier<Optional<Identity>> identity) {
         this.api = api;
         this.services = services;
         this.identity = identity;
-    }
-
-    /// Reads the certificate again. While its files can't be read, the previous one stays.
-    ///
-    /// @throws PkiException if there is no previous certificate
-    void renew() {
-        try {
-            shown = identity.get();
-            renewed = true;
-        } catch (PkiException unreadable) {
-            if (!renewed) {
-                throw unreadable;
-            }
-            LOG.warn("Keeping the certificate for {}: {}", api.name(), unreadable.getMessage());
-        }
     }
 
     ServiceBackend backend() throws IOException {
@@ -70,9 +50,7 @@ public final class RemoteConnections {
     ///
     /// @param target path and query, encoded
     public OutboundRequest request(String target) throws IOException {
-        if (!renewed) {
-            throw new IOException("the server has not been reached yet");
-        }
+
         return switch (backend()) {
             case ServiceBackend.Network network ->
                     request(network.address(), !api.insecure(), target);
@@ -89,7 +67,7 @@ public final class RemoteConnections {
                 HttpUrl.of("https", address).with(parts[0], parts.length == 1 ? "" : parts[1]),
                 new DialOptions(
                         verified ? Optional.of(authorities()) : Optional.empty(),
-                        shown,
+                        identity.get(),
                         api.service().host(),
                         Optional.of(address),
                         Optional.empty(),

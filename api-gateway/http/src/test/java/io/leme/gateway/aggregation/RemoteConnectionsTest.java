@@ -3,17 +3,20 @@ package io.leme.gateway.aggregation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.Optional;
@@ -35,21 +38,19 @@ class RemoteConnectionsTest {
     @Test
     void aRenewedCertificateIsUsedAndAnUnreadableOneIsNot(@TempDir Path folder) throws Exception {
         var pki = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
-        var files = new AtomicReference<>(pki.identity("old", CertificateProfile.client("front")));
+        IdentityFiles files = pki.identity("old", CertificateProfile.client("front"));
+        IdentityFiles next = pki.identity("new", CertificateProfile.client("front"));
+        var identity = ReloadedFile.identity(files);
         var connections =
-                new RemoteConnections(API, _ -> POD, () -> Optional.of(files.get().read()));
-        connections.renew();
+                new RemoteConnections(API, _ -> POD, () -> Optional.of(identity.latest()));
         DialOptions first = connections.request("/").options();
 
-        connections.renew();
+        Files.delete(files.key());
+        assertThat(connections.request("/").options()).isEqualTo(first);
+        Files.copy(next.key(), files.key());
         assertThat(connections.request("/").options()).isEqualTo(first);
 
-        Files.delete(files.get().key());
-        connections.renew();
-        assertThat(connections.request("/").options()).isEqualTo(first);
-
-        files.set(pki.identity("new", CertificateProfile.client("front")));
-        connections.renew();
+        Files.copy(next.certificate(), files.certificate(), StandardCopyOption.REPLACE_EXISTING);
         assertThat(connections.request("/").options()).isNotEqualTo(first);
     }
 
@@ -75,7 +76,6 @@ class RemoteConnectionsTest {
                 new RemoteApi(API.name(), API.groupVersion(), API.service(), "Cg==", false);
         var connections = new RemoteConnections(placeholder, services, Optional::empty);
 
-        connections.renew();
         assertThat(connections.request("/").options().authorities()).isEmpty();
         assertThat(connections.request("/").options().address()).contains(loopback);
 

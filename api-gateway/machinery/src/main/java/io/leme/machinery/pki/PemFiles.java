@@ -45,7 +45,7 @@ public final class PemFiles {
         return unchecked(() -> new PemFile(file).publicKeys());
     }
 
-    static List<X509Certificate> readableCertificates(byte[] pem) {
+    public static List<X509Certificate> readableCertificates(byte[] pem) {
         return new PemFile("", pem).readableCertificates();
     }
 

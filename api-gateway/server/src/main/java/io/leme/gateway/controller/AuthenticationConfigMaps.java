@@ -17,22 +17,16 @@ import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.pki.PemFiles;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +41,7 @@ import org.slf4j.LoggerFactory;
 ///   tokens in secrets counts. Without it the controller manager removes none.
 ///
 /// The API servers of one store may have different authorities and names: each adds its own, and
-/// removes the authorities that have expired.
+/// removes the authorities that have expired or that it has withdrawn.
 public final class AuthenticationConfigMaps {
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticationConfigMaps.class);
     private static final String NAMESPACE = "kube-system";
@@ -77,15 +71,18 @@ public final class AuthenticationConfigMaps {
     ///   none
     /// @param proxyNames common names of such certificates; empty for all
     /// @param headers in which their holders name the user
+    /// @param withdrawn are no longer trusted for either
     public record Authorities(
             List<X509Certificate> clients,
             List<X509Certificate> proxies,
             List<String> proxyNames,
-            ProxyHeaders headers) {
+            ProxyHeaders headers,
+            Set<X509Certificate> withdrawn) {
         public Authorities {
             clients = List.copyOf(clients);
             proxies = List.copyOf(proxies);
             proxyNames = List.copyOf(proxyNames);
+            withdrawn = Set.copyOf(withdrawn);
         }
     }
 
@@ -147,10 +144,16 @@ public final class AuthenticationConfigMaps {
 
     private void add(Authorities authorities, ObjectNode data) {
         if (!authorities.clients().isEmpty()) {
-            addTo(data, CLIENT_AUTHORITY, authorities.clients());
+            addTo(
+                    data,
+                    CLIENT_AUTHORITY,
+                    new AuthorityBundle(authorities.clients(), authorities.withdrawn()));
         }
         if (!authorities.proxies().isEmpty()) {
-            addTo(data, PROXY_AUTHORITY, authorities.proxies());
+            addTo(
+                    data,
+                    PROXY_AUTHORITY,
+                    new AuthorityBundle(authorities.proxies(), authorities.withdrawn()));
             ProxyHeaders headers = authorities.headers();
             addNames(data, "requestheader-allowed-names", authorities.proxyNames());
             addNames(data, "requestheader-username-headers", headers.user());
@@ -162,8 +165,13 @@ public final class AuthenticationConfigMaps {
         }
     }
 
-    private void addTo(ObjectNode data, String field, List<X509Certificate> authorities) {
-        data.put(field, merged(data.path(field).asText(""), authorities));
+    private void addTo(ObjectNode data, String field, AuthorityBundle own) {
+        Instant limit = clock.instant().minus(EXPIRY_LEEWAY);
+        List<X509Certificate> merged =
+                own.mergedInto(AuthorityBundle.parse(data.path(field).asText(""))).stream()
+                        .filter(each -> each.getNotAfter().toInstant().isAfter(limit))
+                        .toList();
+        data.put(field, AuthorityBundle.text(merged));
     }
 
     /// Appends the missing names to a list in JSON. A list that has all keeps its text.
@@ -187,28 +195,5 @@ public final class AuthenticationConfigMaps {
         } catch (IOException _) {
             return Optional.empty();
         }
-    }
-
-    /// Text that can't be read is replaced.
-    private String merged(String known, List<X509Certificate> authorities) {
-        SequencedSet<Certificate> all = new LinkedHashSet<>();
-        try {
-            byte[] text = known.getBytes(StandardCharsets.US_ASCII);
-            all.addAll(
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(text)));
-        } catch (GeneralSecurityException e) {
-            LOG.warn("Replacing unreadable authorities in {}", AUTHENTICATION, e);
-        }
-        all.addAll(authorities);
-        Instant limit = clock.instant().minus(EXPIRY_LEEWAY);
-        var text = new StringBuilder();
-        for (Certificate each : all) {
-            if (each instanceof X509Certificate authority
-                    && authority.getNotAfter().toInstant().isAfter(limit)) {
-                text.append(PemFiles.text(authority));
-            }
-        }
-        return text.toString();
     }
 }

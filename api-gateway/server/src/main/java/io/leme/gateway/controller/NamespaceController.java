@@ -17,6 +17,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -41,6 +43,8 @@ public final class NamespaceController implements AutoCloseable {
     private final WorkQueue<String> activeQueue;
     private final WorkQueue<String> terminatingQueue;
     private final List<ResourceReflector> followers = new ArrayList<>();
+
+    private final Set<String> active = ConcurrentHashMap.newKeySet();
 
     private NamespaceController(
             Supplier<ResourceCatalog> catalogs,
@@ -71,8 +75,8 @@ public final class NamespaceController implements AutoCloseable {
                     ListOptions.ALL.named(NamespaceReconciler.DEFAULT_ACCOUNT),
                     open -> restore(open, _ -> false));
         }
-        if (settings.rootCertificate().isPresent()) {
-            // Other certificates are replaced only when the namespace is reconciled again, because
+        if (settings.rootAuthorities().isPresent()) {
+            // Other bundles are completed only when the namespace is reconciled again, because
             // two publishers that disagree would otherwise overwrite each other without a pause.
             follow(
                     catalog,
@@ -124,6 +128,11 @@ public final class NamespaceController implements AutoCloseable {
         return cleaner;
     }
 
+    /// Reconciles all active namespaces. To be called after the CAs have changed.
+    public void resync() {
+        active.forEach(activeQueue::add);
+    }
+
     @Override
     public void close() {
         activeQueue.close();
@@ -132,16 +141,22 @@ public final class NamespaceController implements AutoCloseable {
     }
 
     private void read(ObjectWatch open) throws InterruptedException {
+        // Each watch begins with all namespaces.
+        active.clear();
         while (open.next() instanceof WatchSignal.Changed(var type, var object, _)) {
             ObjectMeta meta = object.meta();
             // A retry that is left from an earlier namespace of this name must not cut the delay.
             terminatingQueue.remove(meta.name());
+            active.remove(meta.name());
             if (type != WatchSignal.ChangeType.DELETED) {
                 meta.deletionTimestamp()
                         .map(this::remainingDelay)
                         .ifPresentOrElse(
                                 delay -> terminatingQueue.addAfter(meta.name(), delay),
-                                () -> activeQueue.add(meta.name()));
+                                () -> {
+                                    active.add(meta.name());
+                                    activeQueue.add(meta.name());
+                                });
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.leme.gateway.controller;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Selects the tasks that the gateway does for namespaces; the others are left to a controller
 /// manager.
@@ -8,9 +9,8 @@ import java.util.Optional;
 /// @param finalizesNamespaces whether to delete the content of terminating namespaces and then
 ///   finalize them
 /// @param createsServiceAccounts whether to create their service account `default`
-/// @param rootCertificate the CA certificate that is published in each namespace, PEM; empty to
-///   publish none
+/// @param rootAuthorities gives the CAs that are published in each namespace; empty for none
 public record NamespaceControllerSettings(
         boolean finalizesNamespaces,
         boolean createsServiceAccounts,
-        Optional<String> rootCertificate) {}
+        Optional<Supplier<AuthorityBundle>> rootAuthorities) {}

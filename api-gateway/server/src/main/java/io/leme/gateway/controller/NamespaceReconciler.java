@@ -17,7 +17,9 @@ import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -77,25 +79,37 @@ final class NamespaceReconciler {
                         name,
                         SystemObjectsBootstrap.object("v1", "ServiceAccount", DEFAULT_ACCOUNT));
             }
-            settings.rootCertificate().ifPresent(certificate -> publish(certificate, name));
+            settings.rootAuthorities().ifPresent(own -> publish(own.get(), name));
             return true;
         } catch (ApiException failure) {
             return failure.is(StatusReason.NOT_FOUND) || failure.is(StatusReason.FORBIDDEN);
         }
     }
 
-    /// Leaves a bundle alone that contains the certificate, as that of a controller manager may.
-    private void publish(String certificate, String namespace) {
+    /// Keeps the CAs of other servers, because pods may reach any of them.
+    private void publish(AuthorityBundle own, String namespace) {
         ObjectNode map = SystemObjectsBootstrap.object("v1", "ConfigMap", CA_CONFIG_MAP);
         map.withObject("/metadata/annotations").put("kubernetes.io/description", CA_DESCRIPTION);
-        map.putObject("data").put("ca.crt", certificate);
+        map.putObject("data").put("ca.crt", AuthorityBundle.text(own.current()));
         ensuring.ensure(CONFIG_MAPS, namespace, map);
         Resource maps = ensuring.resource(CONFIG_MAPS);
         var name = new NamespacedName(namespace, CA_CONFIG_MAP);
         ObjectNode stored = maps.get(name, "").copy();
-        if (!bundle(stored).contains(certificate.strip())) {
-            stored.putObject("data").put("ca.crt", certificate);
-            maps.update(RequestContext.GATEWAY, name, "", stored, ControllerWrites.OPTIONS);
+        List<X509Certificate> published = AuthorityBundle.parse(bundle(stored));
+        List<X509Certificate> merged = own.mergedInto(published);
+        if (merged.equals(published)) {
+            return;
+        }
+        stored.putObject("data").put("ca.crt", AuthorityBundle.text(merged));
+        maps.update(RequestContext.GATEWAY, name, "", stored, ControllerWrites.OPTIONS);
+        if (namespace.equals("kube-system")
+                && merged.size() > own.current().size()
+                && Collections.disjoint(published, own.current())) {
+            LOG.warn(
+                    "The cluster has another CA than this gateway, so pods now trust both. Gateways"
+                            + " of one store need the same pki/. If the other CA is no longer in use,"
+                            + " delete the config map {} in all namespaces.",
+                    CA_CONFIG_MAP);
         }
     }
 

@@ -48,7 +48,7 @@ record ApiWiring(
             if (e instanceof StoreException || e instanceof ApiException) {
                 String endpoints = String.join(",", settings.store().endpoints());
                 throw new IOException(
-                        "the store at " + endpoints + " can't be used: " + e.getMessage(), e);
+                        "the store at " + endpoints + " can't be used: " + StoreRetry.text(e), e);
             }
             throw e;
         }
@@ -64,6 +64,7 @@ record ApiWiring(
                         listen, api.advertisedAddress(), settings.serving().externalHost());
         var network = ServiceUpkeep.network(api.services());
 
+        context.metrics().bindCertificates(new CertificateExpiries(settings)::read);
         AuditTrail audit = AuditWiring.open(settings.audit(), context);
         var storage = StorageStage.open(settings, port, context);
         var access = AccessStage.open(storage, trust, api, listen, context);

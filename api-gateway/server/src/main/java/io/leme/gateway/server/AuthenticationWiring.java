@@ -58,13 +58,11 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
             TrustSettings trust, ApiSettings api, CatalogLookup objects, WiringContext context) {
         TokenScope scope = scope(api.tokens());
         TokenObjects tokenObjects = new CatalogTokenObjects(objects, api.activity().maintains());
+        var keys = CredentialFiles.reloadedKeys(trust.serviceAccounts());
         var accounts =
                 new ServiceAccountTokens(
-                        CredentialFiles.keys(trust.serviceAccounts()),
-                        scope,
-                        context.wallClock(),
-                        UUID::randomUUID,
-                        tokenObjects);
+                        keys.get(), scope, context.wallClock(), UUID::randomUUID, tokenObjects);
+        context.closer().add(keys.follow("token-keys", accounts::use));
         List<Authenticator> authenticators = new ArrayList<>();
         trust.believedProxy()
                 .map(proxy ->
@@ -90,16 +88,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
     private static CertificateAuthenticator certificates(Path file, WiringContext context) {
         var authorities = ReloadedFile.certificates(file);
         var authenticator = new CertificateAuthenticator(authorities, context.wallClock());
-        context.closer()
-                .add(
-                        PeriodicTask.start(
-                                "authorities",
-                                ReloadedFile.INTERVAL,
-                                () -> {
-                                    if (authorities.reload()) {
-                                        authenticator.forget();
-                                    }
-                                }));
+        context.closer().add(authorities.follow("authorities", _ -> authenticator.forget()));
         return authenticator;
     }
 

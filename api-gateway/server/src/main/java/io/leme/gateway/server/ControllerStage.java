@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.tls.Identity;
 import io.leme.gateway.admission.AdmissionGate;
 import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
@@ -11,6 +12,8 @@ import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.config.TrustSettings;
+import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.controller.AuthorityBundle;
 import io.leme.gateway.controller.EventTtlController;
 import io.leme.gateway.controller.LocalApiServices;
 import io.leme.gateway.controller.NamespaceController;
@@ -18,6 +21,7 @@ import io.leme.gateway.controller.NamespaceControllerSettings;
 import io.leme.gateway.controller.PolicyStatusController;
 import io.leme.gateway.controller.ReadyNodeController;
 import io.leme.gateway.controller.StorageProtectionController;
+import io.leme.gateway.controller.apiserver.KeyFingerprints;
 import io.leme.gateway.controller.garbage.GarbageCollector;
 import io.leme.gateway.http.filter.RuleFreshness;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
@@ -30,8 +34,7 @@ import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -46,6 +49,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,7 +149,7 @@ record ControllerStage(
             return new ControllerStage(freshness, roles, services, remote);
         }
 
-        /// Tells pods and aggregated API servers how to reach the gateway, and how to verify it.
+        /// Tells pods how to reach the gateway, and other gateways which keys it has.
         private ServiceUpkeep publishGateway(AdvertisedAddress address) {
             ServiceSettings services = settings.api().services();
             var server =
@@ -154,12 +158,19 @@ record ControllerStage(
                             settings.serving().advertisedPort().orElse(address.listen().getPort()),
                             storage.connection().client(),
                             storage.caches().uncached(),
-                            wallClock);
+                            wallClock,
+                            this::keys);
             ServiceUpkeep upkeep =
                     closer.add(ServiceUpkeep.start(registry.builtIn(), services, server));
             lifecycle.onShutdown("endpoints", upkeep::leave);
-            closer.add(AuthorityPublisher.start(builtIn(), trust, wallClock));
+
             return upkeep;
+        }
+
+        private KeyFingerprints keys() {
+            return new KeyFingerprints(
+                    access.authentication().accounts().publicKeys().findValuesAsText("kid"),
+                    storage.encryption().configurationHash());
         }
 
         /// Returns when the stored custom kinds are served.
@@ -207,42 +218,61 @@ record ControllerStage(
             if (activity.maintains() && eventTtl.isPositive()) {
                 closer.add(EventTtlController.start(builtIn(), clock, eventTtl));
             }
+            if (activity.maintains()) {
+                startNamespacesAndAuthorities(clock);
+            }
             if (withoutControllers) {
                 return;
             }
             closer.add(StorageProtectionController.start(builtIn()));
             closer.add(ReadyNodeController.start(builtIn()));
-            closer.add(
-                    NamespaceController.start(
-                            catalog,
-                            namespaceSettings(),
-                            NamespaceController.DELETION_DELAY,
-                            clock));
+
             if (enabled.contains(BuiltInController.POLICY_STATUS)) {
                 closer.add(PolicyStatusController.start(catalog, shared.schemas()));
             }
         }
 
-        private NamespaceControllerSettings namespaceSettings() {
+        /// Also tells pods and aggregated API servers how to verify the gateway and its callers.
+        private void startNamespacesAndAuthorities(InstantSource clock) {
+            var authorities = new AuthorityPublisher(builtIn(), trust, wallClock, nanoTime);
+            Optional<NamespaceController> namespaces =
+                    withoutControllers
+                            ? Optional.empty()
+                            : Optional.of(
+                                    closer.add(
+                                            NamespaceController.start(
+                                                    registry.catalog(),
+                                                    namespaceSettings(authorities::root),
+                                                    NamespaceController.DELETION_DELAY,
+                                                    clock)));
+            Runnable onChange = () -> namespaces.ifPresent(NamespaceController::resync);
+            closer.add(
+                    PeriodicTask.start(
+                            "authority-publisher",
+                            ReloadedFile.INTERVAL,
+                            () -> authorities.sync(onChange)));
+        }
+
+        private NamespaceControllerSettings namespaceSettings(Supplier<AuthorityBundle> root) {
             return new NamespaceControllerSettings(
                     enabled.contains(BuiltInController.NAMESPACE),
                     enabled.contains(BuiltInController.SERVICE_ACCOUNT),
                     trust.rootAuthority()
                             .filter(_ -> enabled.contains(BuiltInController.ROOT_AUTHORITY))
-                            .map(PemFiles::certificates)
-                            .map(chain -> chain.stream().map(PemFiles::text))
-                            .map(texts -> texts.collect(Collectors.joining())));
+                            .map(_ -> root));
         }
 
         private RemoteServers remoteServers() {
             var lookup = new CatalogLookup(registry.catalog());
-            Optional<IdentityFiles> identity =
-                    trust.frontProxy().flatMap(FrontProxySettings::clientIdentity);
+            Optional<ReloadedFile<Identity>> identity =
+                    trust.frontProxy()
+                            .flatMap(FrontProxySettings::clientIdentity)
+                            .map(ReloadedFile::identity);
             return new RemoteServers(
                     lookup,
                     access.services(),
                     activity.maintains() ? lookup : (_, _, _) -> OptionalLong.empty(),
-                    () -> identity.map(IdentityFiles::read),
+                    () -> identity.map(ReloadedFile::latest),
                     wallClock,
                     registry.catalog()::setRemote);
         }

@@ -7,13 +7,16 @@ import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.TokenKeyFiles;
+import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.openid.AuthenticationFile;
 import io.leme.gateway.outbound.EgressSelector;
 import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Reads the files of authentication, for the gateway and for a check before it starts. A mistake
 /// in a file is reported with the file's name.
@@ -28,7 +31,29 @@ public final class CredentialFiles {
         }
     }
 
-    static TokenKeys keys(TokenKeyFiles files) {
+    /// Keeps the previous keys while the signing key is not among the verifying ones, because the
+    /// files are replaced one after the other.
+    static ReloadedFile<TokenKeys> reloadedKeys(TokenKeyFiles files) {
+        return new ReloadedFile<>(
+                previous -> previous.isEmpty() ? keys(files) : changedKeys(files),
+                Stream.concat(Stream.of(files.signing()), files.verifying().stream())
+                        .toArray(Path[]::new));
+    }
+
+    private static TokenKeys changedKeys(TokenKeyFiles files) {
+        try {
+            TokenKeys keys = keys(files);
+            if (!keys.verifyOwnTokens()) {
+                throw new PkiException(
+                        files.signing() + " belongs to no key in " + files.verifying());
+            }
+            return keys;
+        } catch (StartupException unusable) {
+            throw new PkiException(String.valueOf(unusable.getMessage()), unusable);
+        }
+    }
+
+    private static TokenKeys keys(TokenKeyFiles files) {
         return new TokenKeys(
                 signingKey(files.signing()),
                 files.verifying().stream().flatMap(file -> verifyingKeys(file).stream()).toList());

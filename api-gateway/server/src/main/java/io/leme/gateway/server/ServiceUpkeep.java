@@ -7,6 +7,7 @@ import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.controller.apiserver.DefaultServiceCidr;
 import io.leme.gateway.controller.apiserver.EndpointMembership;
 import io.leme.gateway.controller.apiserver.IdentityLease;
+import io.leme.gateway.controller.apiserver.KeyFingerprints;
 import io.leme.gateway.controller.apiserver.KubernetesEndpoints;
 import io.leme.gateway.controller.apiserver.KubernetesService;
 import io.leme.gateway.controller.apiserver.MasterLeases;
@@ -29,8 +30,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Periodically runs the controllers in `controller.apiserver` and the repair of allocations, first
 /// during startup. Failures are logged, and retried in the next round.
@@ -68,7 +71,8 @@ final class ServiceUpkeep implements AutoCloseable {
             int port,
             LemeClient client,
             ObjectStores stores,
-            InstantSource wallClock) {}
+            InstantSource wallClock,
+            Supplier<KeyFingerprints> keys) {}
 
     private ServiceUpkeep(BuiltInKinds.Served builtIn, ServiceSettings settings, Server server) {
         this.builtIn = builtIn;
@@ -150,7 +154,7 @@ final class ServiceUpkeep implements AutoCloseable {
         while (failures < FIRST_REPAIR_ATTEMPTS && !attempt("allocations", repair::run)) {
             failures++;
         }
-        tasks.add(PeriodicTask.start("allocations", AllocationRepair.INTERVAL, repair::run));
+        repeat("allocations", AllocationRepair.INTERVAL, repair::run);
     }
 
     private void startService() {
@@ -168,7 +172,7 @@ final class ServiceUpkeep implements AutoCloseable {
                                 endpoints
                                         .map(KubernetesEndpoints::isAlone)
                                         .orElseGet(() -> !sharing().isShared())));
-        tasks.add(PeriodicTask.start("kubernetes-service", INTERVAL, service::ensure));
+        repeat("kubernetes-service", INTERVAL, service::ensure);
     }
 
     private void startIdentity() {
@@ -177,7 +181,10 @@ final class ServiceUpkeep implements AutoCloseable {
         run(
                 "identity-lease",
                 server.address().isPresent() ? INTERVAL : LOCAL_INTERVAL,
-                identity::renew);
+                () -> identity.renew(server.keys().get()));
+        attempt(
+                "key-comparison",
+                () -> identity.mismatches(server.keys().get()).forEach(LOG::warn));
         run("identity-lease-collector", LOCAL_INTERVAL, identity::collectGarbage);
     }
 
@@ -196,7 +203,11 @@ final class ServiceUpkeep implements AutoCloseable {
 
     private void run(String name, Duration interval, Runnable round) {
         attempt(name, round);
-        tasks.add(PeriodicTask.start(name, interval, round::run));
+        repeat(name, interval, round);
+    }
+
+    private void repeat(String name, Duration interval, Runnable round) {
+        tasks.add(PeriodicTask.start(name, interval, () -> attempt(name, round)));
     }
 
     /// @return whether the round has succeeded
@@ -205,7 +216,9 @@ final class ServiceUpkeep implements AutoCloseable {
             round.run();
             return true;
         } catch (ApiException | StoreException failure) {
-            LOG.warn("{} failed: {}", name, failure.getMessage());
+            // The watches of the store report an outage, once for all.
+            LOG.atLevel(StoreRetry.isOutage(failure) ? Level.DEBUG : Level.WARN)
+                    .log("{} failed: {}", name, failure.getMessage());
             return false;
         }
     }

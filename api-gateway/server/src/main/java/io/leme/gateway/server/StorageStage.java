@@ -42,6 +42,7 @@ record StorageStage(
         StoreRetry retry,
         ResourceStores stores,
         CachedObjectStores caches,
+        Encryption encryption,
         long openedNanos) {
     /// For a gateway that serves the history, and leaves the compaction to others.
     private static final Duration WINDOW_REFRESH = Duration.ofMinutes(1);
@@ -106,6 +107,7 @@ record StorageStage(
                 retry(main.endpoints()),
                 stores,
                 caches,
+                encryption,
                 context.nanoTime().getAsLong());
     }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,7 +81,8 @@ class AuthenticationConfigMapsTest extends EngineFixture {
                                 List.of(),
                                 List.of(proxies),
                                 List.of("front"),
-                                ProxyHeaders.STANDARD));
+                                ProxyHeaders.STANDARD,
+                                Set.of()));
 
         JsonNode data = data(AUTHENTICATION);
         assertThat(data.path("requestheader-client-ca-file").asText())
@@ -102,10 +104,10 @@ class AuthenticationConfigMapsTest extends EngineFixture {
         var maps = new AuthenticationConfigMaps(catalog, InstantSource.fixed(NOW));
         List<X509Certificate> proxies = List.of(authority("proxies"));
         var headers = new ProxyHeaders(List.of("X-User"), List.of(), List.of(), List.of());
-        var first = new Authorities(List.of(), proxies, List.of("one"), headers);
+        var first = new Authorities(List.of(), proxies, List.of("one"), headers, Set.of());
 
         maps.publish(first);
-        maps.publish(new Authorities(List.of(), proxies, List.of("two", "one"), headers));
+        maps.publish(new Authorities(List.of(), proxies, List.of("two", "one"), headers, Set.of()));
         String version = version();
         maps.publish(first);
 
@@ -120,7 +122,9 @@ class AuthenticationConfigMapsTest extends EngineFixture {
 
     private void publish(Instant now, List<X509Certificate> authorities) {
         new AuthenticationConfigMaps(catalog, InstantSource.fixed(now))
-                .publish(new Authorities(authorities, List.of(), List.of(), ProxyHeaders.NONE));
+                .publish(
+                        new Authorities(
+                                authorities, List.of(), List.of(), ProxyHeaders.NONE, Set.of()));
     }
 
     private String version() {

@@ -4,6 +4,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.controller.AuthorityBundle;
 import io.leme.gateway.controller.NamespaceController;
 import io.leme.gateway.controller.NamespaceControllerSettings;
 import io.leme.gateway.registry.RequestContext;
@@ -18,19 +19,33 @@ import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.pki.PkiDirectory;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// How namespaces begin and end.
 class NamespacesTest extends EngineFixture {
-    private static final NamespaceControllerSettings CHORES =
-            new NamespaceControllerSettings(true, true, Optional.of("a certificate"));
+    private static NamespaceControllerSettings chores;
+
+    @BeforeAll
+    static void createAuthority(@TempDir Path folder) {
+        var keys = PkiDirectory.open(folder, InstantSource.fixed(NOW), new SecureRandom());
+        var bundle =
+                new AuthorityBundle(PemFiles.certificates(keys.authorityCertificate()), Set.of());
+        chores = new NamespaceControllerSettings(true, true, Optional.of(() -> bundle));
+    }
 
     @Test
     void aDeletedNamespaceTakesItsContentsAlong() {
@@ -258,7 +273,7 @@ class NamespacesTest extends EngineFixture {
 
     private static NamespaceController cleaner(
             ResourceCatalog served, Duration notice, Instant now) {
-        return NamespaceController.start(() -> served, CHORES, notice, InstantSource.fixed(now));
+        return NamespaceController.start(() -> served, chores, notice, InstantSource.fixed(now));
     }
 
     private void delete(String namespace) {

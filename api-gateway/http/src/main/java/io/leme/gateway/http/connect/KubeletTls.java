@@ -2,6 +2,7 @@ package io.leme.gateway.http.connect;
 
 import io.leme.common.tls.Identity;
 import io.leme.gateway.config.KubeletSettings;
+import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /// The TLS contexts for kubelets and for the targets of proxies. The files are read for each
 /// connection, so that renewed certificates are used at once.
@@ -28,6 +30,7 @@ final class KubeletTls implements Backends.Tls {
     private final KubeletSettings settings;
     private final Consumer<String> bind;
     private final Map<Keys, SSLContext> contexts = new HashMap<>();
+    private @Nullable ReloadedFile<Identity> identity;
 
     /// @param authorities empty to verify no server
     private record Keys(Optional<Identity> identity, Optional<List<X509Certificate>> authorities) {}
@@ -44,7 +47,7 @@ final class KubeletTls implements Backends.Tls {
         try {
             return context(
                     new Keys(
-                            settings.identity().map(Supplier::get).map(IdentityFiles::read),
+                            settings.identity().map(Supplier::get).map(this::latest),
                             settings.authority()
                                     .filter(_ -> verified)
                                     .map(PemFiles::certificates)));
@@ -56,6 +59,14 @@ final class KubeletTls implements Backends.Tls {
     @Override
     public synchronized SSLContext forProxies() throws IOException {
         return context(new Keys(Optional.empty(), Optional.empty()));
+    }
+
+    /// The previous pair stays while only one of its files has been replaced.
+    private Identity latest(IdentityFiles files) {
+        if (identity == null) {
+            identity = ReloadedFile.identity(files);
+        }
+        return identity.latest();
     }
 
     private SSLContext context(Keys keys) throws IOException {

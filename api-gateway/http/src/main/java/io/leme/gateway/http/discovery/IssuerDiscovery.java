@@ -28,16 +28,20 @@ public final class IssuerDiscovery {
         if (!tokens.issuer().startsWith("https://")) {
             return Map.of();
         }
+        return Map.of(
+                ISSUER_PATH,
+                document(ISSUER_PATH, "application/json", () -> issuer(tokens, keysUri)),
+                KEYS_PATH,
+                document(KEYS_PATH, "application/jwk-set+json", tokens::publicKeys));
+    }
+
+    private static ObjectNode issuer(ServiceAccountTokens tokens, String keysUri) {
         ObjectNode issuer = JsonNodeFactory.instance.objectNode();
         issuer.put("issuer", tokens.issuer()).put("jwks_uri", keysUri);
         issuer.putArray("response_types_supported").add("id_token");
         issuer.putArray("subject_types_supported").add("public");
         tokens.algorithms().forEach(issuer.putArray("id_token_signing_alg_values_supported")::add);
-        return Map.of(
-                ISSUER_PATH,
-                document(ISSUER_PATH, "application/json", () -> issuer),
-                KEYS_PATH,
-                document(KEYS_PATH, "application/jwk-set+json", tokens::publicKeys));
+        return issuer;
     }
 
     private static Handler document(String path, String contentType, Supplier<ObjectNode> content) {

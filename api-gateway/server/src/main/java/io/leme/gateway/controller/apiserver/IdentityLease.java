@@ -9,6 +9,8 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -45,10 +47,11 @@ public final class IdentityLease {
         return "apiserver-" + hash.toString().replace("-", "");
     }
 
-    public void renew() {
+    public void renew(KeyFingerprints keys) {
         String now = KubernetesTime.microseconds(clock.instant());
         object.ifPresent(each ->
                 each.maintain(lease -> {
+                    keys.writeTo(lease);
                     lease.withObject("/metadata/labels")
                             .put(StoreSharing.IDENTITY_LABEL, StoreSharing.IDENTITY)
                             .put(StoreSharing.GATEWAY_LABEL, "true")
@@ -58,6 +61,24 @@ public final class IdentityLease {
                             .put("leaseDurationSeconds", DURATION_SECONDS)
                             .put("renewTime", now);
                 }));
+    }
+
+    /// A sentence for each key in which a gateway of the last hour differs from this one.
+    public List<String> mismatches(KeyFingerprints keys) {
+        List<String> found = new ArrayList<>();
+        for (ApiObject lease :
+                object.map(each -> each.resource().list(NAMESPACE, ListOptions.ALL).items())
+                        .orElse(List.of())) {
+            if (!isExpired(lease.tree().path("spec"))) {
+                String other =
+                        "The gateway on %s, last seen at %s, has "
+                                .formatted(
+                                        lease.label("kubernetes.io/hostname"),
+                                        lease.tree().at("/spec/renewTime").asText());
+                keys.differences(lease.meta()).forEach(each -> found.add(other + each));
+            }
+        }
+        return found;
     }
 
     /// Deletes the expired identity leases of gateways and kube-apiservers.

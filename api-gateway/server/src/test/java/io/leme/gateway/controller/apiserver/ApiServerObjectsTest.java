@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /// The objects by which a cluster knows its API servers.
 class ApiServerObjectsTest extends ServiceFixture {
+    private static final KeyFingerprints KEYS = new KeyFingerprints(List.of("old"), "hash");
+
     private static final String LEASES = "/registry/masterleases/";
     private static final String FIVE = "10.0.0.5";
     private static final String SIX = "10.0.0.6";
@@ -38,6 +40,28 @@ class ApiServerObjectsTest extends ServiceFixture {
         public void revoke() {
             remove(written);
         }
+    }
+
+    @Test
+    void aGatewayLearnsWhichOfItsKeysAnotherLacks() {
+        new IdentityLease(catalog, "a", 6443, InstantSource.fixed(NOW)).renew(KEYS);
+        var second = new IdentityLease(catalog, "b", 6443, InstantSource.fixed(NOW));
+        var later =
+                new IdentityLease(catalog, "b", 6443, InstantSource.fixed(NOW.plusSeconds(3601)));
+        var otherTokens = new KeyFingerprints(List.of("new"), "hash");
+
+        assertThat(second.mismatches(new KeyFingerprints(List.of("new", "old"), "hash"))).isEmpty();
+        assertThat(second.mismatches(otherTokens))
+                .singleElement()
+                .asString()
+                .contains("on a,", "service account keys");
+        for (String encryption : List.of("", "other")) {
+            assertThat(second.mismatches(new KeyFingerprints(List.of("old"), encryption)))
+                    .singleElement()
+                    .asString()
+                    .contains("encryption");
+        }
+        assertThat(later.mismatches(otherTokens)).isEmpty();
     }
 
     @Test
@@ -150,15 +174,15 @@ class ApiServerObjectsTest extends ServiceFixture {
         InstantSource clock = served.dependencies().clock();
         createIn(leases, "kube-system", "{'metadata':{'name':'kube-scheduler'}}");
         var running = new IdentityLease(catalog, "a", 6443, clock);
-        running.renew();
-        new IdentityLease(catalog, "b", 6443, clock).renew();
+        running.renew(KEYS);
+        new IdentityLease(catalog, "b", 6443, clock).renew(KEYS);
         running.collectGarbage();
         served.services().allocators().repair().run();
         assertThat(names(leases.list("kube-system", ListOptions.ALL))).hasSize(3);
         assertThat(served.services().allocators().sharing().isShared()).isFalse();
 
         advance(Duration.ofMinutes(61));
-        running.renew();
+        running.renew(KEYS);
         running.collectGarbage();
 
         assertThat(leases.list("kube-system", ListOptions.ALL).items())
