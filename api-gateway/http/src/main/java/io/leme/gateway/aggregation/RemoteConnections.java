@@ -28,6 +28,7 @@ public final class RemoteConnections {
     private final ServiceResolver services;
     private final Supplier<Optional<Identity>> identity;
 
+    private volatile boolean enabled;
     private volatile @Nullable List<X509Certificate> authorities;
 
     /// @param identity gives the certificate of the front proxy for each request
@@ -36,6 +37,11 @@ public final class RemoteConnections {
         this.api = api;
         this.services = services;
         this.identity = identity;
+    }
+
+    /// Lets requests through, once the availability check has found the service.
+    void enable() {
+        enabled = true;
     }
 
     ServiceBackend backend() throws IOException {
@@ -51,6 +57,9 @@ public final class RemoteConnections {
     /// @param target path and query, encoded
     public OutboundRequest request(String target) throws IOException {
 
+        if (!enabled) {
+            throw new IOException("the server has not been reached yet");
+        }
         return switch (backend()) {
             case ServiceBackend.Network network ->
                     request(network.address(), !api.insecure(), target);

@@ -148,7 +148,7 @@ public final class RemoteServer implements AutoCloseable {
             if (connections.backend() instanceof ServiceBackend.SimulatedPod pod) {
                 return standInFor(pod);
             }
-
+            connections.enable();
             for (int i = 0; i < ADDRESS_DRAWS; i++) {
                 probes.add(requests.request(api.path()));
             }

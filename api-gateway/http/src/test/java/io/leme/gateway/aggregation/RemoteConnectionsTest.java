@@ -43,6 +43,7 @@ class RemoteConnectionsTest {
         var identity = ReloadedFile.identity(files);
         var connections =
                 new RemoteConnections(API, _ -> POD, () -> Optional.of(identity.latest()));
+        connections.enable();
         DialOptions first = connections.request("/").options();
 
         Files.delete(files.key());
@@ -75,6 +76,7 @@ class RemoteConnectionsTest {
         var placeholder =
                 new RemoteApi(API.name(), API.groupVersion(), API.service(), "Cg==", false);
         var connections = new RemoteConnections(placeholder, services, Optional::empty);
+        connections.enable();
 
         assertThat(connections.request("/").options().authorities()).isEmpty();
         assertThat(connections.request("/").options().address()).contains(loopback);
