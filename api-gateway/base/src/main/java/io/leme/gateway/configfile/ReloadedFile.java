@@ -55,7 +55,12 @@ public final class ReloadedFile<T> implements Supplier<T> {
     }
 
     public static ReloadedFile<List<X509Certificate>> certificates(Path file) {
-        return new ReloadedFile<>(_ -> PemFiles.certificates(file), file);
+        return new ReloadedFile<>(
+                previous ->
+                        previous.isEmpty()
+                                ? PemFiles.certificates(file)
+                                : PemFiles.completeCertificates(file),
+                file);
     }
 
     public static ReloadedFile<Identity> identity(IdentityFiles pair) {

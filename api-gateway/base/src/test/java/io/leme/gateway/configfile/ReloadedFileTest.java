@@ -2,10 +2,16 @@ package io.leme.gateway.configfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +34,24 @@ class ReloadedFileTest {
         write("second");
 
         assertThat(loaded.latest()).isEqualTo("second");
+    }
+
+    @Test
+    void aBundleThatIsCutOffDropsNoAuthority() {
+        List<String> texts =
+                Stream.of("old", "new")
+                        .map(name ->
+                                PkiDirectory.open(
+                                        folder.resolve(name),
+                                        Clock.systemUTC(),
+                                        new SecureRandom()))
+                        .map(keys -> ReloadedFile.read(keys.authorityCertificate()))
+                        .toList();
+        var loaded = ReloadedFile.certificates(write(texts.getFirst()));
+
+        write(texts.getLast() + texts.getFirst().substring(0, 99));
+
+        assertThat(loaded.latest()).map(PemFiles::text).containsExactly(texts.getFirst());
     }
 
     private Path write(String text) {

@@ -27,6 +27,11 @@ public final class PemFiles {
         return unchecked(() -> new PemFile(file).pemCertificates());
     }
 
+    /// For a file that is read again, and may be half written: an incomplete block is an error.
+    public static List<X509Certificate> completeCertificates(Path file) {
+        return unchecked(() -> PemFile.complete(file).pemCertificates());
+    }
+
     /// @param name of the text in errors
     public static List<X509Certificate> certificates(String name, String pem) {
         return unchecked(new PemFile(name, pem.getBytes(StandardCharsets.UTF_8))::pemCertificates);

@@ -1,10 +1,11 @@
 package io.leme.gateway.server;
 
+import io.leme.common.tls.Identity;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
+import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// When the first certificate in each of the gateway's files expires. The files are read for each
+/// When the first certificate in each of the gateway's files expires. The files are checked at each
 /// call. One that is unusable keeps its last time, as the gateway keeps its last certificates.
 ///
 /// Threads: any.
@@ -30,7 +31,8 @@ final class CertificateExpiries {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiries.class);
 
     private final ServerSettings settings;
-    private final Map<Path, Instant> expiries = new HashMap<>();
+    private final Map<Path, ReloadedFile<List<X509Certificate>>> authorities = new HashMap<>();
+    private final Map<IdentityFiles, ReloadedFile<Identity>> identities = new HashMap<>();
 
     CertificateExpiries(ServerSettings settings) {
         this.settings = settings;
@@ -46,7 +48,9 @@ final class CertificateExpiries {
                         settings.kubelets().authority())
                 .flatMap(Optional::stream)
                 .filter(Files::isRegularFile)
-                .forEach(file -> attempt(() -> put(file, PemFiles.certificates(file))));
+                .forEach(file ->
+                        attempt(() ->
+                                authorities.computeIfAbsent(file, ReloadedFile::certificates)));
         List<IdentityFiles> pairs = new ArrayList<>(List.of(settings.identity()));
         settings.serving().connections().sniCertificates().forEach(each -> pairs.add(each.files()));
         trust.frontProxy().flatMap(FrontProxySettings::clientIdentity).ifPresent(pairs::add);
@@ -55,15 +59,20 @@ final class CertificateExpiries {
         // A pipe can be read only once.
         pairs.removeIf(pair ->
                 !Files.isRegularFile(pair.certificate()) || !Files.isRegularFile(pair.key()));
-        pairs.forEach(pair -> attempt(() -> put(pair.certificate(), pair.readPair().chain())));
-        return Map.copyOf(expiries);
+        pairs.forEach(
+                pair -> attempt(() -> identities.computeIfAbsent(pair, ReloadedFile::identity)));
+        Map<Path, Instant> expiries = new HashMap<>();
+        authorities.forEach((file, each) -> expiries.put(file, firstExpiry(each.latest())));
+        identities.forEach((pair, each) ->
+                expiries.put(pair.certificate(), firstExpiry(each.latest().chain())));
+        return expiries;
     }
 
-    private void put(Path file, List<X509Certificate> certificates) {
-        certificates.stream()
+    private static Instant firstExpiry(List<X509Certificate> certificates) {
+        return certificates.stream()
                 .map(each -> each.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())
-                .ifPresent(first -> expiries.put(file, first));
+                .orElseThrow();
     }
 
     private static void attempt(Runnable reading) {

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLException;
 /// reasons apart by their texts alone.
 ///
 /// @param causes the chain of exceptions, outermost first
-record ConnectionFailure(String description, List<Throwable> causes, EndpointChannel member) {
+record ChannelFailure(String description, List<Throwable> causes, EndpointChannel member) {
     private static final Pattern ENDED_BY_PEER =
             Pattern.compile(
                     "Network closed|channel closed|Connection closed|http2 exception|Connection reset"

@@ -38,7 +38,7 @@ public final class StoreExceptions {
         ErrorCode code = reason == ErrorReason.OTHER ? code(status) : reason.code();
         ErrorFamily family = family(code, reason, description, kind, sent);
         String text =
-                new ConnectionFailure(description, causes(status).toList(), endpoint)
+                new ChannelFailure(description, causes(status).toList(), endpoint)
                         .sentence()
                         .orElseGet(() -> text(status, description, endpoint));
         return new StoreException(family, code, text, status.getCause());
