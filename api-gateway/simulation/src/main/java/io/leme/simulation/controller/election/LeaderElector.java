@@ -102,6 +102,7 @@ public final class LeaderElector {
             endTerm();
         }
         if (holds && term == null) {
+            LOG.info("The controllers run on this machine");
             term = new Term(began);
             unstarted.set(term);
             starter.enqueue(LEASE);
@@ -136,9 +137,8 @@ public final class LeaderElector {
             return;
         }
         String holder = Standby.holder(lease);
-        if (!holder.isEmpty() && !holder.equals(seen.holder)) {
-            LOG.info(
-                    "The controllers run on {}", holder.equals(identity) ? "this machine" : holder);
+        if (!holder.isEmpty() && !holder.equals(seen.holder) && !holder.equals(identity)) {
+            LOG.info("The controllers run on {}", holder);
         }
         var duration = Duration.ofSeconds(lease.spec().path("leaseDurationSeconds").asInt());
         seen =
