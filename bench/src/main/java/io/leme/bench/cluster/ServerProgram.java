@@ -64,14 +64,14 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
 
     /// The command `leme up`, to which the caller may add.
     public static List<String> lemeUpCommand(List<String> javaOptions) {
-        List<String> command = lemeClusterCommand(javaOptions);
+        List<String> command = lemeCommand(List.of(), "io.leme.launcher.LemeMain", javaOptions);
         command.add("up");
         return command;
     }
 
-    /// The program `leme`, to which the caller adds `up`, `member` or `ca`.
-    public static List<String> lemeClusterCommand(List<String> javaOptions) {
-        return lemeCommand(List.of(), "io.leme.launcher.LemeMain", javaOptions);
+    /// The program `leme`, to which the caller adds a client's command such as `member invite`.
+    public static List<String> lemeTerminalCommand(List<String> javaOptions) {
+        return lemeCommand(List.of(), "io.leme.launcher.TerminalMain", javaOptions);
     }
 
     /// The command `leme promote`.

@@ -104,7 +104,10 @@ public final class RigControlPlane implements ProcessGroup {
 
     private String startReplica(Machine replica, String flags)
             throws IOException, InterruptedException {
-        return up(replica.name(), replica, flags + " --bind-address " + replica.address());
+        return up(
+                replica.name(),
+                replica,
+                flags + " --name " + replica.name() + " --bind-address " + replica.address());
     }
 
     /// Runs `leme up`, and returns the command that it prints for workers.
@@ -122,7 +125,7 @@ public final class RigControlPlane implements ProcessGroup {
 
     /// Runs a command such as `member invite` on a machine of Leme, and returns its output.
     String leme(Machine host, String words) throws IOException, InterruptedException {
-        List<String> command = ServerProgram.lemeClusterCommand(settings.javaOptions());
+        List<String> command = ServerProgram.lemeTerminalCommand(settings.javaOptions());
         command.addAll(Machine.words(words, "--data-dir", dataDirectory(host)));
         return host.run("env", command.toArray(String[]::new));
     }

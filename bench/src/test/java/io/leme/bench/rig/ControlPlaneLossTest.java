@@ -133,7 +133,7 @@ class ControlPlaneLossTest {
             assertEventually(() -> assertThat(worker.run("sh -c", OLD_TOKENS)).isEmpty());
             rig.await("wait --for condition=Ready pods --all");
         }
-        rig.controlPlane.leme(survivor, "ca finish");
+        rig.controlPlane.leme(survivor, "ca finish --yes");
 
         // A program that has read its CA file only once.
         String call =
