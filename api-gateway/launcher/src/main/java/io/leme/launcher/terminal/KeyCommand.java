@@ -125,7 +125,8 @@ abstract class KeyCommand {
             if (failure.family() == ErrorFamily.NOT_NOW) {
                 throw new TerminalFailure(
                         failure.text(),
-                        "Start 'leme store', name a store with --endpoints, or that of 'leme up' with --data-dir."
+                        "Start 'leme store', name a store with --endpoints, or that of "
+                                + "'leme up' with --data-dir."
                                 + (line.declares("--kubeconfig")
                                         ? " Objects need a kubeconfig."
                                         : ""));
@@ -146,7 +147,8 @@ abstract class KeyCommand {
             return "The write may have taken effect: check with 'leme get'.";
         }
         return failure.code() == ErrorCode.PERMISSION_DENIED
-                ? "Behind a gateway, write objects with kubectl; elsewhere, you need a role that may write."
+                ? "Behind a gateway, write objects with kubectl; elsewhere, you need a "
+                        + "role that may write."
                 : "";
     }
 

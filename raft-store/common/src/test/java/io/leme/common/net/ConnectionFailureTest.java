@@ -14,7 +14,7 @@ class ConnectionFailureTest {
     @ParameterizedTest
     @CsvSource({
         "not an SSL/TLS record: 00001204, this port does not serve TLS; use http://",
-        "Received fatal alert: bad_certificate, the server requires a client certificate that it trusts",
+        "fatal alert: bad_certificate, the server requires a client certificate that it trusts",
         "Connection refused: /127.0.0.1:1, connection refused",
         "Connection reset by peer, the server closed the connection",
         "'Disk on fire\nChannel Pipeline: []', Disk on fire",

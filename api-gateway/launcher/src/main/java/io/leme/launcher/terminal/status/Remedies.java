@@ -16,7 +16,8 @@ record Remedies(ClusterSetup setup, String directory) {
 
     String reachStore() {
         return setup == ClusterSetup.SEPARATE
-                ? "Check the store's URLs and certificates, and start its members with their usual flags."
+                ? "Check the store's URLs and certificates, and start its members with "
+                        + "their usual flags."
                 : "Start 'leme up --data-dir "
                         + directory
                         + "' with its usual flags; if it runs, read its log."
@@ -27,7 +28,8 @@ record Remedies(ClusterSetup setup, String directory) {
 
     String reachGateway() {
         return setup == ClusterSetup.SEPARATE
-                ? "Start it; if it runs, check the kubeconfig and read its log. 'leme status' with --data-dir or --endpoints asks the store itself."
+                ? "Start it; if it runs, check the kubeconfig and read its log. 'leme "
+                        + "status' with --data-dir or --endpoints asks the store itself."
                 : "Start 'leme up' on its machine with its usual flags; if it runs, read its log.";
     }
 
@@ -53,8 +55,9 @@ record Remedies(ClusterSetup setup, String directory) {
         if (setup == ClusterSetup.LOCAL) {
             return "Wait for the members to restart; they keep their data.";
         }
-        return ("Bring the others back; they may even be serving behind a broken network. Only if they are gone for good,"
-                        + " stop all members, copy the data directory of %s, and start it once with %s."
+        return ("Bring the others back; they may even be serving behind a broken network."
+                        + " Only if they are gone for good, stop all members, copy the data"
+                        + " directory of %s, and start it once with %s."
                         + " Writes that never reached it are then lost.")
                 .formatted(
                         survivor,
@@ -90,7 +93,9 @@ record Remedies(ClusterSetup setup, String directory) {
     private String credentials() {
         return setup == ClusterSetup.SEPARATE
                 ? ""
-                : " etcdctl needs the variables of 'leme env', but ETCDCTL_CERT=%1$s/pki/operator.crt and ETCDCTL_KEY=%1$s/pki/operator.key."
+                : (" etcdctl needs the variables of 'leme env', but "
+                                + "ETCDCTL_CERT=%1$s/pki/operator.crt and "
+                                + "ETCDCTL_KEY=%1$s/pki/operator.key.")
                         .formatted(directory);
     }
 

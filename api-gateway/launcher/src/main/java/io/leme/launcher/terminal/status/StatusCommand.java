@@ -66,7 +66,8 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
             if (store.members().isEmpty() && !endpoints.namesStore(terminal)) {
                 throw new TerminalFailure(
                         "found no kubeconfig and no store: " + store.errors().getFirst(),
-                        "Start 'leme up', or name a cluster with --data-dir, --kubeconfig or --endpoints.");
+                        "Start 'leme up', or name a cluster with --data-dir, "
+                                + "--kubeconfig or --endpoints.");
             }
             return diagnose(List.of(store), List.of(), List.of(), remedies);
         }

@@ -101,7 +101,8 @@ final class StatusDiagnosis {
         if (voters >= store.quorum()) {
             add(
                     "The store has no leader, although a quorum answers",
-                    "An election takes seconds. If this lasts, check that the members reach each other's peer ports.");
+                    "An election takes seconds. If this lasts, check that the members "
+                            + "reach each other's peer ports.");
         } else {
             add(
                     "The store has no quorum: it needs %d of %d voters, and has %d"
@@ -133,7 +134,10 @@ final class StatusDiagnosis {
                     problem,
                     member.map(each -> remedies.mendCorruption(each, store.voters() > 2))
                             .orElse(
-                                    "If 'leme promote' has fenced this cluster, use its successor and never disarm the alarm. Otherwise compare the members with 'etcdctl endpoint hashkv --cluster'."));
+                                    "If 'leme promote' has fenced this cluster, use its"
+                                            + " successor and never disarm the alarm. Otherwise "
+                                            + "compare the members with 'etcdctl endpoint hashkv "
+                                            + "--cluster'."));
         }
     }
 
@@ -156,7 +160,8 @@ final class StatusDiagnosis {
         } else if (status.lagEntries() > MAX_LAG_ENTRIES) {
             add(
                     subject + " is " + status.lagEntries() + " entries behind",
-                    "Stop no other member until it has caught up. If the lag grows, check its disk and network.");
+                    "Stop no other member until it has caught up. If the lag grows, "
+                            + "check its disk and network.");
         }
         DiskFigures disk = status.disk();
         if (disk != null
@@ -188,7 +193,8 @@ final class StatusDiagnosis {
                     subject + " is not ready: " + gateway.error(),
                     "Read its log."
                             + (stores.isEmpty()
-                                    ? " 'leme status' with --data-dir or --endpoints asks the store itself."
+                                    ? " 'leme status' with --data-dir or --endpoints "
+                                            + "asks the store itself."
                                     : ""));
         } else if (gateway.state() == GatewayState.UNREACHABLE
                 && gateway.selected()
