@@ -72,7 +72,8 @@ class SeveralMachinesTest {
         String renewed = c.leme().output("kubeconfig root --group system:masters");
         whileWriting(d, () -> c.leme().output("ca finish --yes"));
         for (TestMachine each : List.of(b, c, d)) {
-            assertThat(each.sendAs(stolen, "GET", SECRETS, "").statusCode()).isEqualTo(401);
+            // The client shows no certificate of a CA that the server does not name.
+            assertThat(each.sendAs(stolen, "GET", SECRETS, "").body()).contains("system:anonymous");
             assertThat(each.sendAs(renewed, "GET", SECRETS + "/old", "").statusCode())
                     .isEqualTo(200);
         }

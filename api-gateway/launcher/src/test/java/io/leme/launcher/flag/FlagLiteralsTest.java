@@ -24,7 +24,8 @@ class FlagLiteralsTest {
         "raft-store/config, store/config, store",
         "raft-store/server, store/cli/snapshot, (snapshot|import) .*|promote",
         "api-gateway/launcher, launcher/flag, up|gateway",
-        "api-gateway/launcher, launcher/terminal, log|get|diff|undo|top|console"
+        "api-gateway/launcher, launcher/terminal,"
+                + " log|get|diff|undo|top|console|status|put|del|watch|kubeconfig|(member|ca) .*"
     })
     void aPackageReadsExactlyTheFlagsOfItsCommands(String module, String folder, String commands)
             throws IOException {

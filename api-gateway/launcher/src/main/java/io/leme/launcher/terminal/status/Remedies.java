@@ -103,7 +103,7 @@ record Remedies(ClusterSetup setup, String directory) {
         if (setup == ClusterSetup.SEPARATE) {
             return "Put a renewed certificate into that file; the server reloads it.";
         }
-        return file.matches(".*\\bca\\.crt")
+        return file.matches(".*\\b(ca|client-authorities)\\.crt")
                 ? "Run 'leme ca replace'."
                 : "'leme up' should have renewed it: read its log, and check that machine's clock.";
     }
