@@ -154,8 +154,12 @@ public final class ClusterBootstrap {
         return settings.asAdded(owner.memberId(), owner.clusterId(), known);
     }
 
-    /// The operator may believe that these members have copies of the data.
+    /// The operator may believe that these members have copies of the data. `leme up` names the
+    /// peers that it knew last, which may be gone.
     private void warnOfUnknownMembers(Owner owner) {
+        if (settings.existing() && settings.member().reconfiguration().oddVoters()) {
+            return;
+        }
         Set<URI> known = new HashSet<>();
         owner.founders().forEach(founder -> known.addAll(founder.peerUrls()));
         KnownCluster.savedPeerUrls(settings.member().dataDirectory())

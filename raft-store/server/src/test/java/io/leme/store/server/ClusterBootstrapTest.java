@@ -28,6 +28,12 @@ class ClusterBootstrapTest {
 
             var _ = ClusterBootstrap.resolve(moved.settings(itself));
             var _ = ClusterBootstrap.resolve(moved.settings(itself + ",b=" + other));
+            var _ =
+                    ClusterBootstrap.resolve(
+                            moved.settings(
+                                    itself + ",b=" + other,
+                                    "--odd-voters",
+                                    "--initial-cluster-state=existing"));
 
             assertThat(log.list)
                     .filteredOn(event -> event.getLevel().equals(Level.WARN))
