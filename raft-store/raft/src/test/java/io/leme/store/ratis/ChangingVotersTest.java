@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// One member whose leader, member 1, is lost at the worst moment of a change.
 @Tag("server")
@@ -104,12 +104,13 @@ class ChangingVotersTest {
         assertThat(votesFor(1)).isFalse();
     }
 
-    /// With the third member it would be a quorum of which the old voter may know nothing.
+    /// Two new voters beside a single old one are a quorum of which that one may know nothing.
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void oneOfAPairDoesNotStandUntilItsLogHasTheWholeChange(boolean endIsOffered) {
-        start(1, 3);
-        leader.send(message(TERM, voters(0, List.of(1, 2, 3), List.of(1))));
+    @CsvSource({"1, false", "1, true", "2, false"})
+    void oneThatJoinsDoesNotStandUntilItsLogHasTheWholeChange(int oldVoters, boolean endIsOffered) {
+        start(oldVoters, 3);
+        leader.send(
+                message(TERM, voters(0, List.of(1, 2, 3), List.of(1, 2).subList(0, oldVoters))));
         if (endIsOffered) {
             leader.offerSnapshot(Entries.notification(TERM, voters(5, List.of(1, 2, 3), STABLE)));
             assertThat(member.getRaftConf().getLogEntryIndex()).isEqualTo(5);

@@ -61,7 +61,8 @@ class ChangingMembersTest {
             }
             while (members.size() > 1) {
                 int victim = anyMember();
-                int leaving = members.remove(random.nextInt(members.size()));
+                int leaving = anyMember();
+                members.removeIf(id -> id == leaving);
                 removed.add((long) leaving);
                 changeAndKill(victim, members.size() >= 3);
                 kill(leaving);

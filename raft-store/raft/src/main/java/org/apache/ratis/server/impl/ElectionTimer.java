@@ -30,6 +30,8 @@ import org.apache.ratis.server.DivisionProperties;
 /// - runs for a learner too, which never stands for election. When the learner is promoted, Ratis
 ///   waits for the timer's end under a lock that the timer may be waiting for;
 /// - has a member stand that is being removed, which ends it while its vote may still be needed;
+/// - has a learner stand before its promotion is complete. As a leader it would count itself as a
+///   follower too, which never acknowledges anything;
 /// - begins anew with each pre-vote that it grants. A former leader that reaches only this member,
 ///   and asks again and again, keeps it from standing and from voting for anybody else.
 ///
@@ -160,7 +162,7 @@ final class ElectionTimer extends FollowerState {
                     || isAppending()) {
                 return false;
             }
-            if (!server.getRaftConf().containsInConf(server.getId())
+            if (!server.getRaftConf().containsInBothConfs(server.getId())
                     || VoterPair.forbidsStanding(server)) {
                 forgetLeader(server);
                 return false;

@@ -7,8 +7,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /// A new leader of Ratis 3.3.0 leaves a joint configuration even if it is not committed. The two
 /// are then a quorum that shares no member with the old one. If the old voter has crashed before
 /// the change was on its disk, it would lead beside them. So only the old voter stands during the
-/// change, and nobody stands by a configuration that is not in its own log on disk, as one from the
-/// offer of a snapshot is not.
+/// change ([ElectionTimer]), and nobody stands by a configuration that is not in its own log on
+/// disk, such as one from the offer of a snapshot.
 ///
 /// Tests: `ChangingVotersTest`, and the model `votes.pml`.
 final class VoterPair {
@@ -19,12 +19,9 @@ final class VoterPair {
     /// Called under the server's lock.
     static boolean forbidsStanding(RaftServerImpl server) {
         RaftConfigurationImpl members = server.getRaftConf();
-        if (members.getCurrentPeers().size() != VOTERS_AFTERWARDS) {
-            return false;
-        }
         RaftLog log = server.getRaftLog();
-        return members.getLogEntryIndex() > Math.max(log.getFlushIndex(), log.getSnapshotIndex())
-                || (members.getPreviousPeers().size() == 1
-                        && !members.containsInOldConf(server.getId()));
+        long onDisk = Math.max(log.getFlushIndex(), log.getSnapshotIndex());
+        return members.getCurrentPeers().size() == VOTERS_AFTERWARDS
+                && members.getLogEntryIndex() > onDisk;
     }
 }
