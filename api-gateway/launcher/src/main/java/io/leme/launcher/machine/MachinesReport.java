@@ -46,7 +46,7 @@ record MachinesReport(boolean local, List<Entry> machines, List<Finding> problem
                             "The CA is being replaced, and the old one is still trusted.",
                             phase == Phase.OLD_KEYS_SIGN
                                     ? "Run 'leme ca replace' again."
-                                    : "Give all clients new credentials, then run 'leme ca finish'."));
+                                    : "Give clients new credentials, then run 'leme ca finish'."));
         }
         return new MachinesReport(
                 local,

@@ -107,7 +107,8 @@ final class NamespaceReconciler {
                 && Collections.disjoint(published, own.current())) {
             LOG.warn(
                     "The cluster has another CA than this gateway, so pods now trust both. Gateways"
-                            + " of one store need the same pki/. If the other CA is no longer in use,"
+                            + " of one store need the same pki/. If the other CA is"
+                            + " no longer in use,"
                             + " delete the config map {} in all namespaces.",
                     CA_CONFIG_MAP);
         }

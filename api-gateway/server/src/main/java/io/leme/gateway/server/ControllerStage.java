@@ -163,7 +163,6 @@ record ControllerStage(
             ServiceUpkeep upkeep =
                     closer.add(ServiceUpkeep.start(registry.builtIn(), services, server));
             lifecycle.onShutdown("endpoints", upkeep::leave);
-
             return upkeep;
         }
 

@@ -4,7 +4,6 @@ import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StorageSettings;
@@ -53,7 +52,6 @@ record StorageStage(
         Closer closer = context.closer();
         StoreAccess main = settings.store();
         StorageSettings storage = settings.storage();
-        Activity activity = settings.api().activity();
         Encryption encryption = openEncryption(storage, port, context);
         var format =
                 new StorageFormat(
@@ -71,7 +69,7 @@ record StorageStage(
                     closer.add(StoreConnection.to(main.at(endpoints), context.wallClock()));
             retry(endpoints)
                     .untilDone(
-                            activity.writable()
+                            settings.api().activity().writable()
                                     ? connection::requireWritable
                                     : connection::requireReadable);
             connections.add(connection);

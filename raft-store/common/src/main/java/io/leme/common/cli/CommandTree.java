@@ -2,6 +2,7 @@ package io.leme.common.cli;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// All commands of `leme`, grouped by task.
 public final class CommandTree {
@@ -50,7 +51,6 @@ public final class CommandTree {
                                     GatewayCommands.ENV,
                                     StoreCommands.STORE,
                                     GatewayCommands.GATEWAY)),
-                    new Task("Administer it", AdminCommands.ALL),
                     new Task("Inspect a cluster and undo changes", ClientCommands.INSPECTING),
                     new Task(
                             "Back up, migrate and measure",
@@ -59,7 +59,12 @@ public final class CommandTree {
                                     StoreCommands.IMPORT,
                                     StoreCommands.PROMOTE,
                                     BenchCommands.BENCH)),
-                    new Task("Write and watch keys", ClientCommands.ON_KEYS),
+                    new Task(
+                            "Machines, credentials and keys",
+                            Stream.concat(
+                                            AdminCommands.ALL.stream(),
+                                            ClientCommands.ON_KEYS.stream())
+                                    .toList()),
                     new Task("Other commands", List.of(COMPLETION, VERSION, HELP)),
                     new Task("In this checkout", CheckoutCommands.ALL));
 
@@ -77,8 +82,7 @@ public final class CommandTree {
         /// Whether the short help lists only the names of its commands.
         boolean isMinor() {
             return commands.contains(HELP)
-                    || commands.equals(ClientCommands.ON_KEYS)
-                    || commands.equals(AdminCommands.ALL)
+                    || commands.containsAll(AdminCommands.ALL)
                     || commands.equals(CheckoutCommands.ALL);
         }
     }

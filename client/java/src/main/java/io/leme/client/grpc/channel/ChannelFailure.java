@@ -22,7 +22,8 @@ import javax.net.ssl.SSLException;
 record ChannelFailure(String description, List<Throwable> causes, EndpointChannel member) {
     private static final Pattern ENDED_BY_PEER =
             Pattern.compile(
-                    "Network closed|channel closed|Connection closed|http2 exception|Connection reset"
+                    "Network closed|channel closed|Connection closed|http2 exception"
+                            + "|Connection reset"
                             + "|Broken pipe|ClosedChannel|end-of-stream|GOAWAY");
     private static final Pattern DEADLINE = Pattern.compile("(CallOptions|Context) deadline");
     private static final Pattern ALERT = Pattern.compile("(?i)alert(?:: |_)(\\w+)");
@@ -30,7 +31,8 @@ record ChannelFailure(String description, List<Throwable> causes, EndpointChanne
             Pattern.compile("No subject alternative|No name matching");
     private static final Pattern UNKNOWN_AUTHORITY =
             Pattern.compile(
-                    "unknown authority|valid certification path|trust anchors|signature check failed");
+                    "unknown authority|valid certification path|trust anchors"
+                            + "|signature check failed");
 
     /// Empty if the connection is not what has failed.
     Optional<String> sentence() {

@@ -29,7 +29,8 @@ public final class FormerMembers {
         } catch (NumberFormatException | CharacterCodingException damaged) {
             throw new IOException(
                     file
-                            + " is damaged. Delete it once the members that --force-new-cluster left"
+                            + " is damaged. Delete it once the members that"
+                            + " --force-new-cluster left"
                             + " behind are stopped for good",
                     damaged);
         }
