@@ -53,10 +53,10 @@ class FailedUpTest {
         var data = new UpDataDirectory(folder);
         Files.createDirectories(data.keys());
         Files.createFile(data.encryption());
-        FirstStart.in(data).close();
+        FirstStart.in(data, false).close();
         Files.createDirectories(data.store());
         Files.createFile(data.backupMarker());
-        FirstStart.in(data).close();
+        FirstStart.in(data, false).close();
 
         assertThat(List.of(data.encryption(), data.store(), data.backupMarker()))
                 .allMatch(Files::exists);
@@ -70,7 +70,7 @@ class FailedUpTest {
         var request = UpSettings.of(UpSettings.commandLine(List.of("--data-dir=" + folder)));
 
         assertThat(request.api().activity().maintains()).isTrue();
-        try (var _ = FirstStart.in(data)) {
+        try (var _ = FirstStart.in(data, false)) {
             assertThat(data.backupMarker()).doesNotExist();
         }
     }

@@ -82,7 +82,7 @@ public final class GatewayCommands {
             * --client-port PORT = 2379  Port of the store for etcd clients.
             * --peer-port PORT = 2380  Port of the store for peers.
             --console = true  Serve the web console, and print a one-time administrator link.
-            * --history-retention DURATION,SIZE  Object history to keep; 0 is none (default:
+            --history-retention DURATION,SIZE  Object history to keep; 0 is none (default:
                 24h,1GiB; in memory 1h,64MiB; for a backup 1GiB).
                 With --follow, only a time.
             --encrypt-secrets
@@ -127,7 +127,7 @@ public final class GatewayCommands {
             # Serving a backup (no controller runs without --controllers or --nodes)
             * --from BACKUP  Serve a copy of a snapshot or an archive. The copy is in memory unless
                 --data-dir is given.
-            * --at TIME
+            --at TIME
                 Time to restore from that archive, such as 14:05 or 10m (default: the latest).
             --from-key-file FILE  Keys that decrypt that archive.
             --timeline --from-timeline NAME  Timeline of that archive.

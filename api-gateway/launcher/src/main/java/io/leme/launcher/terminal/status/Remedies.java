@@ -62,7 +62,7 @@ record Remedies(ClusterSetup setup, String directory) {
                 .formatted(
                         survivor,
                         setup == ClusterSetup.SEPARATE
-                                ? "--force-new-cluster"
+                                ? "the flag --force-new-cluster"
                                 : "'leme up --force-new-cluster'");
     }
 
