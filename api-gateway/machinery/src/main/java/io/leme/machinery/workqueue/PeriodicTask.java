@@ -1,5 +1,7 @@
 package io.leme.machinery.workqueue;
 
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -7,9 +9,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Runs a task periodically on its own thread. After a failed run the next one follows as
-/// scheduled. A failure is logged unless the run before has failed in the same way.
+/// scheduled. A failure is logged unless the run before has failed in the same way, or the store is
+/// away, which its watches report.
 public final class PeriodicTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
@@ -53,7 +57,10 @@ public final class PeriodicTask implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             if (!timer.isShutdown() && !lastFailure.equals(e.toString())) {
                 lastFailure = e.toString();
-                LOG.warn("{} failed and will be retried: {}", name, e.toString());
+                boolean outage =
+                        e instanceof ApiException api && api.is(StatusReason.SERVER_TIMEOUT);
+                LOG.atLevel(outage ? Level.DEBUG : Level.WARN)
+                        .log("{} failed and will be retried: {}", name, e.toString());
                 LOG.debug("The failure of {}:", name, e);
             }
         }

@@ -57,7 +57,11 @@ public final class WorkQueue<K> implements AutoCloseable {
         ///
         /// @param count of the key's failures in a row
         default Level levelOf(Throwable failure, int count) {
-            return failure instanceof ApiException ? Level.INFO : Level.WARN;
+            if (failure instanceof ApiException refusal) {
+                // The store is away, which its watches report once for all.
+                return refusal.is(StatusReason.SERVER_TIMEOUT) ? Level.DEBUG : Level.INFO;
+            }
+            return Level.WARN;
         }
     }
 

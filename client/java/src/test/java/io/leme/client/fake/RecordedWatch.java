@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Records the calls to a watch listener as text, one line each: `put a=1@2`, `del a@3`, `progress
 /// 4`, `compacted 5`, `error CODE text`, `disconnected`, `closed`, `list [a, b]@6`.
 public final class RecordedWatch implements WatchListener, ListWatchListener {
     private static final long TIMEOUT_SECONDS = 240;
 
+    private final AtomicInteger resumptions = new AtomicInteger();
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
     @Override
@@ -62,6 +64,15 @@ public final class RecordedWatch implements WatchListener, ListWatchListener {
     @Override
     public void onDisconnected(StoreException cause) {
         lines.add("disconnected");
+    }
+
+    @Override
+    public void onResumed() {
+        resumptions.incrementAndGet();
+    }
+
+    public int resumptions() {
+        return resumptions.get();
     }
 
     @Override

@@ -210,6 +210,7 @@ class EndpointMonitorTest {
             store.put("a", "3");
 
             assertThat(events.next(3)).containsExactly("disconnected", "put a=2@3", "put a=3@4");
+            assertThat(events.resumptions()).isEqualTo(1);
             eventually(() -> sick.watch().openStreams() == 0);
         }
         eventually(
