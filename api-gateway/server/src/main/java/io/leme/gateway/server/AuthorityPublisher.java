@@ -7,14 +7,15 @@ import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.controller.AuthenticationConfigMaps;
 import io.leme.gateway.controller.AuthorityBundle;
 import io.leme.gateway.registry.ResourceCatalog;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
 /// Keeps the authorities of a gateway in the config map `extension-apiserver-authentication`, also
 /// when their files change or somebody removes them there.
@@ -70,7 +71,7 @@ final class AuthorityPublisher {
 
     /// One round.
     ///
-    /// @param onChange runs if a file has changed
+    /// @param onChange runs if [#root] has to be published again
     void sync(Runnable onChange) {
         boolean changed = false;
         for (var file : List.of(roots, clients, proxies)) {
@@ -91,18 +92,33 @@ final class AuthorityPublisher {
             if (removes) {
                 cleaned = version;
                 cleanedNanos = now;
+                if (!changed && !root.withdrawn().isEmpty()) {
+                    onChange.run();
+                }
             }
         }
     }
 
     private AuthorityBundle readRoot() {
         List<X509Certificate> own = certificates(roots);
-        List<X509Certificate> all =
-                Stream.of(roots, clients, proxies)
-                        .flatMap(each -> certificates(each).stream())
-                        .toList();
+        List<X509Certificate> all = new ArrayList<>(own);
+        if (isGenerated(trust.clientAuthority())) {
+            all.addAll(certificates(clients));
+        }
+        if (isGenerated(trust.frontProxy().map(FrontProxySettings::authority))) {
+            all.addAll(certificates(proxies));
+        }
         return new AuthorityBundle(
                 own, history.map(each -> each.update(all, own.size() > 1)).orElse(Set.of()));
+    }
+
+    /// A configured authority is never withdrawn, as in kube-apiserver, because other servers may
+    /// still use it.
+    private boolean isGenerated(Optional<Path> file) {
+        return trust.rootAuthority()
+                .map(Path::getParent)
+                .flatMap(folder -> file.filter(each -> each.startsWith(folder)))
+                .isPresent();
     }
 
     private static List<X509Certificate> certificates(

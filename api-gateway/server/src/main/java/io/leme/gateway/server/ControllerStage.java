@@ -225,7 +225,6 @@ record ControllerStage(
             }
             closer.add(StorageProtectionController.start(builtIn()));
             closer.add(ReadyNodeController.start(builtIn()));
-
             if (enabled.contains(BuiltInController.POLICY_STATUS)) {
                 closer.add(PolicyStatusController.start(catalog, shared.schemas()));
             }

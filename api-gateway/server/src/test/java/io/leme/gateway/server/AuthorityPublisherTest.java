@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class AuthorityPublisherTest extends EngineFixture {
     @TempDir Path folder;
     private long nanos;
+    private int rootUpdates;
     private String old;
     private String next;
 
@@ -41,8 +42,10 @@ class AuthorityPublisherTest extends EngineFixture {
         assertThat(afterSync(behind)).isEqualTo(next + old);
         assertThat(afterSync(ahead)).isEqualTo(next + old);
 
+        int before = rootUpdates;
         nanos += AuthorityPublisher.REMOVAL_INTERVAL.toNanos();
         assertThat(afterSync(ahead)).isEqualTo(next);
+        assertThat(rootUpdates).isEqualTo(before + 1);
     }
 
     @Test
@@ -56,7 +59,7 @@ class AuthorityPublisherTest extends EngineFixture {
     }
 
     private String afterSync(AuthorityPublisher publisher) {
-        publisher.sync(() -> {});
+        publisher.sync(() -> rootUpdates++);
         return configMaps
                 .get(name("kube-system", "extension-apiserver-authentication"), "")
                 .tree()
