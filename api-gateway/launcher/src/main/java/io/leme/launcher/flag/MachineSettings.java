@@ -80,7 +80,7 @@ public record MachineSettings(
         return IpAddress.parse(host).filter(each -> each.address().isAnyLocalAddress()).isEmpty()
                 ? Optional.of(host)
                 : new AdvertisedAddress(
-                                new InetSocketAddress(0), Optional.empty(), Optional.empty())
+                                new InetSocketAddress(host, 0), Optional.empty(), Optional.empty())
                         .host();
     }
 

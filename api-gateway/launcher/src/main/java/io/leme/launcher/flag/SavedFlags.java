@@ -63,7 +63,7 @@ public record SavedFlags(
         }
     }
 
-    /// Adds the flags that the line does not have.
+    /// Adds the flags that the line does not have, and drops those that `--flag=` unsets.
     public void addTo(CommandLine line) {
         Map<String, List<String>> all = new TreeMap<>(shared);
         all.putAll(own);
@@ -76,6 +76,11 @@ public record SavedFlags(
                 line.problem("the cluster runs with " + flag + ", which needs a later release");
             }
         });
+        // Where there is a default, an empty value can have a meaning of its own.
+        line.given().stream()
+                .filter(flag ->
+                        line.text(flag).isEmpty() && line.flag(flag).defaultValue().isEmpty())
+                .forEach(line::forget);
     }
 
     /// The contents of [#files], by flag.

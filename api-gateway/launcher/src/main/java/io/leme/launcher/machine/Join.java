@@ -148,6 +148,7 @@ public record Join(
                 new MachineFiles.Saved(
                         welcome.name(),
                         applicant.peerUrl(),
+                        !PeerPorts.isLocal(applicant.peerUrl()),
                         token.digest(),
                         welcome.peers(),
                         flags));

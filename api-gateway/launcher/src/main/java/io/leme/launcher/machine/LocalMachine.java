@@ -45,6 +45,7 @@ final class LocalMachine implements AutoCloseable {
     private final MachineContext context;
     private final MachineFiles files;
     private final MachineKey key;
+    private final boolean behindNat;
     private final Closer closer = new Closer();
     private final LemeClient client;
     private volatile ClusterKeys keys;
@@ -61,6 +62,7 @@ final class LocalMachine implements AutoCloseable {
     LocalMachine(MachineContext context) throws IOException {
         this.context = context;
         this.files = new MachineFiles(context.settings().data());
+        this.behindNat = !PeerPorts.isLocal(context.peerUrl());
         this.keys = context.keys().shared();
         this.report = new Report(context.gatewayUrl(), keys.generation(), settingDigests());
         this.key = files.key().orElseGet(MachineKey::create);
@@ -196,7 +198,12 @@ final class LocalMachine implements AutoCloseable {
         String token = old.map(MachineFiles.Saved::token).orElse("");
         var next =
                 new MachineFiles.Saved(
-                        machine.name(), context.peerUrl(), token, peers, machine.flags());
+                        machine.name(),
+                        context.peerUrl(),
+                        behindNat,
+                        token,
+                        peers,
+                        machine.flags());
         if (!old.equals(Optional.of(next))) {
             files.save(next);
         }

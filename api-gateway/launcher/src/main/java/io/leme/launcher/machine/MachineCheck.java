@@ -5,9 +5,8 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.pki.PkiException;
+import io.leme.store.config.MemberDirectory;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -28,13 +27,11 @@ public final class MachineCheck {
                     data.root() + " has not finished joining; repeat 'leme up --join'");
         }
         files.finishInstallation();
+        Optional<MachineFiles.Saved> saved = files.saved().filter(each -> !each.peers().isEmpty());
         if (settings.machine().forced()) {
-            if (Files.notExists(data.store())) {
-                throw new StartupException("--force-new-cluster: there is no " + data.store());
-            }
+            requireSoleSurvivor(data, saved.map(MachineFiles.Saved::peers).orElse(List.of()));
             return List.of();
         }
-        Optional<MachineFiles.Saved> saved = files.saved().filter(each -> !each.peers().isEmpty());
         if (saved.isEmpty()) {
             return List.of();
         }
@@ -49,7 +46,37 @@ public final class MachineCheck {
         }
         requireSameMember(settings, saved.get());
         requireKeys(settings);
+        // Without its store, a member would deny its votes and the writes that it has acknowledged.
+        if (files.hasServed() && !hasStore(data)) {
+            throw new StartupException(
+                    ("%s is lost: run 'leme member remove %s' on another machine, and join with an"
+                                    + " empty --data-dir. Without a quorum, see 'leme status' there")
+                            .formatted(data.store(), saved.get().name()));
+        }
         return saved.get().peers();
+    }
+
+    private static boolean hasStore(UpDataDirectory data) {
+        return MemberDirectory.owner(data.store()).isPresent();
+    }
+
+    /// Members that still run could go on as a second cluster, which the same clients trust.
+    private static void requireSoleSurvivor(UpDataDirectory data, List<String> peers) {
+        if (!hasStore(data)) {
+            throw new StartupException("--force-new-cluster: there is no store in " + data.root());
+        }
+        // The store ignores a flag that was left on.
+        if (Files.exists(data.store().resolve("force-new-cluster.done"))) {
+            return;
+        }
+        for (String peer : peers) {
+            if (PeerPorts.speaksTls(peer)) {
+                throw new StartupException(
+                        "--force-new-cluster: the member at "
+                                + peer
+                                + " is running; start without the flag, or stop all others first");
+            }
+        }
     }
 
     /// Two processes with one member's identity would vote twice.
@@ -58,10 +85,10 @@ public final class MachineCheck {
         String problem;
         if (!url.equals(saved.peerUrl()) || !settings.machine().name().equals(saved.name())) {
             problem = "not to %s at %s".formatted(settings.machine().name(), url);
+        } else if (!saved.behindNat() && !PeerPorts.isLocal(url)) {
+            problem = "which is not an address of this machine";
         } else if (PeerPorts.speaksTls(url)) {
             problem = "which is running already";
-        } else if (!isOfThisMachine(settings.host())) {
-            problem = "which is not an address of this machine";
         } else {
             return;
         }
@@ -74,14 +101,6 @@ public final class MachineCheck {
                                         problem)
                         + "A copied or moved disk is no new member: run 'leme member invite',"
                         + " and join with an empty --data-dir");
-    }
-
-    private static boolean isOfThisMachine(String host) {
-        try (var _ = new DatagramSocket(0, InetAddress.getByName(host))) {
-            return true;
-        } catch (IOException _) {
-            return false;
-        }
     }
 
     /// A single machine generates the keys that it lacks. Here they would differ from the others'.

@@ -16,15 +16,22 @@ import java.util.Optional;
 public record MachineFiles(UpDataDirectory data) {
     private static final String MACHINE = "machine.json";
     private static final String KEY = "machine.key";
+    private static final String CLIENT_URLS = "client-urls";
     private static final String JOINING = "joining";
     private static final String INCOMING_KEYS = "incoming-keys.json";
 
     /// What a machine needs for a start without flags. It exists once there has been a second one.
     ///
+    /// @param behindNat whether no interface had the address of that URL
     /// @param token digest of the token with which it has joined; empty for the first machine
     /// @param peers the peer URLs of the other members
     public record Saved(
-            String name, String peerUrl, String token, List<String> peers, SavedFlags flags) {}
+            String name,
+            String peerUrl,
+            boolean behindNat,
+            String token,
+            List<String> peers,
+            SavedFlags flags) {}
 
     public Optional<Saved> saved() throws IOException {
         return read(MACHINE, Saved.class);
@@ -36,7 +43,12 @@ public record MachineFiles(UpDataDirectory data) {
 
     /// Lets `leme status` find the other members while this one is down.
     void saveClientUrls(List<String> urls) {
-        write("client-urls", String.join("\n", urls) + "\n");
+        write(CLIENT_URLS, String.join("\n", urls) + "\n");
+    }
+
+    /// Whether this machine's member has ever been ready.
+    boolean hasServed() {
+        return Files.exists(data.cluster().resolve(CLIENT_URLS));
     }
 
     Optional<MachineKey> key() throws IOException {

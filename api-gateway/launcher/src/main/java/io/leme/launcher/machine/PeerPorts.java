@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.leme.machinery.pki.ClientTls;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -55,6 +56,15 @@ final class PeerPorts {
                 socket ->
                         Arrays.equals(
                                 expected, socket.getInputStream().readNBytes(expected.length)));
+    }
+
+    /// Whether an interface of this machine has the URL's address.
+    static boolean isLocal(String url) {
+        try (var _ = new DatagramSocket(0, InetAddress.getByName(URI.create(url).getHost()))) {
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     static boolean isOpen(String url) {

@@ -100,7 +100,8 @@ class SeveralMachinesTest {
         assertThat(a.leme().failure("member invite")).contains("--bind-address");
         a.close();
         Path tokens = Files.writeString(folder.resolve("tokens.csv"), "secret,bob,1\n");
-        String invitation = a.found("--token-auth-file=" + tokens).invite();
+        String invitation =
+                a.found("--token-auth-file=" + tokens, "--history-retention=2h").invite();
         TestMachine b = machine("b");
         for (String file : List.of("machine.key", "incoming-keys.json", "machine.json")) {
             Path obstacle = Files.createDirectories(b.data.resolve("cluster/" + file + ".new/x"));
@@ -116,14 +117,26 @@ class SeveralMachinesTest {
         assertThat(b.data.resolve("cluster/inherited-token-auth-file"))
                 .hasSameTextualContentAs(tokens);
         assertCloneIsRefused(b);
+        assertEventually(() -> assertThat(b.data.resolve("cluster/client-urls")).exists());
         b.close();
         write(a, "alone");
-        b.start("").send("GET", SECRETS + "/alone", "");
+        assertThatThrownBy(() -> b.start("--force-new-cluster")).hasMessageContaining("is running");
+        Path store = Files.move(b.data.resolve("store"), folder.resolve("lost"));
+        assertThatThrownBy(() -> b.start("")).hasMessageContaining("store is lost");
+        Files.move(store, b.data.resolve("store"));
+        b.start("--history-retention=").send("GET", SECRETS + "/alone", "");
+        assertEventually(() ->
+                assertThat(b.data.resolve("cluster/machine.json"))
+                        .content()
+                        .contains("--token-auth-file")
+                        .doesNotContain("--history-retention"));
 
         a.close();
         b.close();
         b.start("--force-new-cluster").send("GET", SECRETS + "/alone", "");
         write(machine("c").join(b.invite(), "--name=leme"), "regrown");
+        b.close();
+        assertThat(b.start("--force-new-cluster").votes()).containsExactly(false, true);
     }
 
     private void assertCloneIsRefused(TestMachine original) throws IOException {
@@ -138,5 +151,11 @@ class SeveralMachinesTest {
         assertThatThrownBy(() -> clone.start(clone.ports())).hasMessageContaining("no new member");
         assertThatThrownBy(() -> clone.join(original.invite()))
                 .hasMessageContaining("data of member");
+
+        Path saved = copy.resolve("machine.json");
+        Files.writeString(saved, Files.readString(saved).replace("localhost", "192.0.2.77"));
+        assertThatThrownBy(
+                        () -> clone.start("--bind-address=0.0.0.0 --advertise-address=192.0.2.77"))
+                .hasMessageContaining("not an address of this machine");
     }
 }

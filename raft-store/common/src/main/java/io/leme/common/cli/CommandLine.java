@@ -217,6 +217,11 @@ public final class CommandLine {
         parsed.values.putIfAbsent(flag(flag).name(), values);
     }
 
+    /// Lets a flag count as not given.
+    public void forget(String flag) {
+        parsed.values.remove(flag);
+    }
+
     /// The name of a flag as it was typed.
     public String nameOf(String flag) {
         return parsed.typedNames.getOrDefault(flag, flag);
