@@ -23,7 +23,7 @@ record ChannelFailure(String description, List<Throwable> causes, EndpointChanne
     private static final Pattern ENDED_BY_PEER =
             Pattern.compile(
                     "Network closed|channel closed|Connection closed|http2 exception"
-                            + "|Connection reset"
+                            + "|Connection reset|Subchannel shutdown"
                             + "|Broken pipe|ClosedChannel|end-of-stream|GOAWAY");
     private static final Pattern DEADLINE = Pattern.compile("(CallOptions|Context) deadline");
     private static final Pattern ALERT = Pattern.compile("(?i)alert(?:: |_)(\\w+)");

@@ -199,4 +199,12 @@ final class StoreExceptionsTest {
         assertThat(ErrorReason.ofText("etcdserver: permission denied: only a may write"))
                 .isEqualTo(ErrorReason.PERMISSION_DENIED);
     }
+
+    @Test
+    void theEndOfAConnectionWithAnOldCertificateNamesTheMember() {
+        Status ended = Status.UNAVAILABLE.withDescription("Subchannel shutdown invoked");
+
+        assertThat(StoreExceptions.ofStreamEnd(ended, member).text())
+                .isEqualTo("the connection to http://h:1 failed: the server closed it");
+    }
 }
