@@ -20,7 +20,8 @@ class ClusterFormatTest {
              "publicKey":"","token":"cd",
              "report":{"gateway":"https://a:6443","keyGeneration":1,"settings":{"--workers":"ef"}},
              "offer":{"generation":2,
-             "sealed":"6heI2o/YsZw4gCkgUJohl2V3UmAl36nLh5prL3FX6BY=.sxajZpoW5dRWQ0q91J7FdUVHUr4="}}]}
+             "sealed":
+             "6heI2o/YsZw4gCkgUJohl2V3UmAl36nLh5prL3FX6BY=.sxajZpoW5dRWQ0q91J7FdUVHUr4="}}]}
             """;
 
     @Test

@@ -39,7 +39,7 @@ class ClusterKeysTest {
                 keys.renew();
             }
             assertThat(ClusterKeys.read(folder).phase())
-                    .isEqualTo(ClusterKeys.Phase.values()[step % 3]);
+                    .isEqualTo(List.of(ClusterKeys.Phase.values()).get(step % 3));
             identities.add(peer.readPair());
             trusted.add(PemFiles.certificates(keys.authorityCertificate()));
         }

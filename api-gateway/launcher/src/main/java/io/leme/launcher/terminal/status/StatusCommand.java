@@ -36,11 +36,20 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
     public boolean run() {
         Format format = line.choice("--output", Format.class);
         StatusReport report = report();
+        if (report.stores().stream().anyMatch(StatusCommand::isSilent)) {
+            // On a busy machine, loading the classes of the clients uses up the first deadlines.
+            report = report();
+        }
         switch (format) {
             case TEXT -> new StatusText(terminal.out(), terminal.clock().getZone()).print(report);
             case JSON -> Documents.json(new JsonMapper().valueToTree(report), terminal.out());
         }
         return report.problems().isEmpty();
+    }
+
+    private static boolean isSilent(StoreHealth store) {
+        return store.members().isEmpty()
+                && store.errors().stream().anyMatch(each -> each.endsWith("in time"));
     }
 
     private StatusReport report() {

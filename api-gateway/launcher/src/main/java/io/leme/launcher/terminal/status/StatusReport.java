@@ -65,7 +65,8 @@ record StatusReport(
     }
 
     private static Stream<FirstExpiry> held(String server, @Nullable Expiry expiry) {
-        return Stream.ofNullable(expiry)
-                .map(each -> new FirstExpiry(server, each.file(), each.epochSeconds()));
+        return expiry == null
+                ? Stream.empty()
+                : Stream.of(new FirstExpiry(server, expiry.file(), expiry.epochSeconds()));
     }
 }
