@@ -137,7 +137,7 @@ public final class CommandLine {
     public CommandLine check() {
         checked = true;
         if (!problems().isEmpty()) {
-            throw new UsageException(problems());
+            throw new UsageException(problems().stream().distinct().toList());
         }
         return this;
     }
