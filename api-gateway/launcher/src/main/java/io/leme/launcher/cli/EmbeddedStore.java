@@ -9,6 +9,7 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.store.StoreServer;
 import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.server.BackupImport;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
@@ -163,6 +165,10 @@ public final class EmbeddedStore {
         if (machine.address().isEmpty()) {
             // No other member needs old entries, and a start reads all that are kept.
             flags.add("--snapshot-catchup-entries=0");
+        } else if (MemberDirectory.owner(settings.data().store()).isEmpty()) {
+            // Ids follow from token and address. A first machine that has lost all but its keys
+            // must not get its old ones, or its former peers would mix their log with its new one.
+            flags.add("--initial-cluster-token=" + UUID.randomUUID());
         }
         return flags;
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.common.lifecycle.Closer;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.machinery.pki.PemFiles;
+import io.leme.store.config.MemberDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,6 +138,18 @@ class SeveralMachinesTest {
         write(machine("c").join(b.invite(), "--name=leme"), "regrown");
         b.close();
         assertThat(b.start("--force-new-cluster").votes()).containsExactly(false, true);
+    }
+
+    @Test
+    void aSecondClusterWithTheSameAddressAndKeysHasAnotherId() throws Exception {
+        TestMachine a = machine("a").found();
+        a.close();
+        Path lost = Files.move(a.data.resolve("store"), folder.resolve("lost"));
+
+        a.start(a.ports(), "--bind-address=127.0.0.1");
+
+        assertThat(MemberDirectory.owner(a.data.resolve("store")).orElseThrow().clusterId())
+                .isNotEqualTo(MemberDirectory.owner(lost).orElseThrow().clusterId());
     }
 
     private void assertCloneIsRefused(TestMachine original) throws IOException {
