@@ -62,6 +62,14 @@ final class LocalMembers implements AutoCloseable {
         return wanted;
     }
 
+    /// Waits for the members of a killed run, which keep their ports while they stop.
+    static void awaitOrphans(UpDataDirectory data) throws IOException {
+        int count = savedPorts(data).size();
+        for (int i = 0; i < count; i++) {
+            MemberProcess.endOfOrphan(name(i), data.members()).join();
+        }
+    }
+
     private static List<Integer> savedPorts(UpDataDirectory data) throws IOException {
         Path file = data.members().resolve(PEER_PORTS);
         try {

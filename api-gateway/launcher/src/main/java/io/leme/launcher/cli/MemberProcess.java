@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -53,6 +54,21 @@ final class MemberProcess {
                         .redirectErrorStream(true);
         command.command().addAll(flags);
         command.environment().keySet().removeIf(each -> each.matches("(ETCD|NOTIFY|WATCHDOG)_.*"));
+    }
+
+    /// Completes when the process of a killed `leme up` has ended, or has had the time for it.
+    static CompletableFuture<?> endOfOrphan(String name, Path folder) {
+        try {
+            long pid = Long.parseLong(Files.readString(folder.resolve(name + ".pid")).strip());
+            ProcessHandle orphan =
+                    ProcessHandle.of(pid)
+                            .filter(each -> each.info().command().orElse("").endsWith("java"))
+                            .orElseThrow();
+            return orphan.onExit()
+                    .completeOnTimeout(orphan, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (IOException | NumberFormatException | NoSuchElementException _) {
+            return CompletableFuture.allOf();
+        }
     }
 
     void start() {

@@ -200,6 +200,7 @@ public final class UpCommand implements CommandRunner.Command {
         AtomicFiles.createFolder(settings.data().root());
         closer.add(DirectoryLock.acquire(settings.data().lock()));
         List<String> peers = MachineCheck.run(settings);
+        LocalMembers.awaitOrphans(settings.data());
         PortCheck.require(
                 flag -> flag.equals("--secure-port") ? settings.gateway().host() : settings.host(),
                 ports(settings));
