@@ -62,7 +62,6 @@
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway"/>
     <allow pkg="io.leme.launcher.machine"/>
-    <allow class="io.leme.store.config.MemberDirectory"/>
   </subpackage>
 
   <subpackage name="cluster">

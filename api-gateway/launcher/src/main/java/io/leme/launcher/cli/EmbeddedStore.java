@@ -53,6 +53,15 @@ public final class EmbeddedStore {
         }
     }
 
+    /// Whether a member has ever claimed the directory of the store.
+    static boolean existsIn(UpDataDirectory data) {
+        try {
+            return MemberDirectory.owner(data.store()).isPresent();
+        } catch (InvalidSettingsException damaged) {
+            throw new StartupException(String.join("; ", damaged.problems()), damaged);
+        }
+    }
+
     /// A second store in this process. Its failure interrupts the calling thread, and does not end
     /// the process.
     static StoreServer startTemporary(UpSettings settings, UpCertificates keys)
@@ -165,7 +174,7 @@ public final class EmbeddedStore {
         if (machine.address().isEmpty()) {
             // No other member needs old entries, and a start reads all that are kept.
             flags.add("--snapshot-catchup-entries=0");
-        } else if (MemberDirectory.owner(settings.data().store()).isEmpty()) {
+        } else if (!existsIn(settings.data())) {
             // Ids follow from token and address. A first machine that has lost all but its keys
             // must not get its old ones, or its former peers would mix their log with its new one.
             flags.add("--initial-cluster-token=" + UUID.randomUUID());

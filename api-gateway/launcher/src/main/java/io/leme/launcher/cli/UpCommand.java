@@ -199,7 +199,7 @@ public final class UpCommand implements CommandRunner.Command {
     private static List<String> claim(UpSettings settings, Closer closer) throws IOException {
         AtomicFiles.createFolder(settings.data().root());
         closer.add(DirectoryLock.acquire(settings.data().lock()));
-        List<String> peers = MachineCheck.run(settings);
+        List<String> peers = MachineCheck.run(settings, EmbeddedStore.existsIn(settings.data()));
         LocalMembers.awaitOrphans(settings.data());
         PortCheck.require(
                 flag -> flag.equals("--secure-port") ? settings.gateway().host() : settings.host(),

@@ -3,6 +3,7 @@ package io.leme.launcher.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.authz.Action;
@@ -220,7 +221,10 @@ public final class ClusterRoutes implements AutoCloseable {
                 throw ApiErrors.of(
                         StatusReason.SERVICE_UNAVAILABLE,
                         "the store has not confirmed the request (%s); see 'leme status'"
-                                .formatted(e.text()));
+                                .formatted(
+                                        e.code() == ErrorCode.DEADLINE_EXCEEDED
+                                                ? "no answer"
+                                                : e.text()));
             } catch (IOException | PkiException e) {
                 throw ApiErrors.of(StatusReason.INTERNAL_ERROR, String.valueOf(e.getMessage()));
             }

@@ -5,7 +5,6 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.pki.PkiException;
-import io.leme.store.config.MemberDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -17,9 +16,10 @@ public final class MachineCheck {
 
     /// The caller holds the lock of the data directory.
     ///
+    /// @param hasStore whether a member has ever claimed the directory of the store
     /// @return the peer URLs of the other members
     /// @throws StartupException with what to do instead
-    public static List<String> run(UpSettings settings) throws IOException {
+    public static List<String> run(UpSettings settings, boolean hasStore) throws IOException {
         UpDataDirectory data = settings.data();
         var files = new MachineFiles(data);
         if (files.isJoining()) {
@@ -29,6 +29,10 @@ public final class MachineCheck {
         files.finishInstallation();
         Optional<MachineFiles.Saved> saved = files.saved().filter(each -> !each.peers().isEmpty());
         if (settings.machine().forced()) {
+            if (!hasStore) {
+                throw new StartupException(
+                        "--force-new-cluster: there is no store in " + data.root());
+            }
             requireSoleSurvivor(data, saved.map(MachineFiles.Saved::peers).orElse(List.of()));
             return List.of();
         }
@@ -47,24 +51,19 @@ public final class MachineCheck {
         requireSameMember(settings, saved.get());
         requireKeys(settings);
         // Without its store, a member would deny its votes and the writes that it has acknowledged.
-        if (files.hasServed() && !hasStore(data)) {
+        if (files.hasServed() && !hasStore) {
             throw new StartupException(
                     ("%s is lost: run 'leme member remove %s' on another machine, and join with an"
-                                    + " empty --data-dir. Without a quorum, see 'leme status' there")
+                                    + " empty --data-dir. Without a quorum, see"
+                                    + " 'leme status' there")
                             .formatted(data.store(), saved.get().name()));
         }
         return saved.get().peers();
     }
 
-    private static boolean hasStore(UpDataDirectory data) {
-        return MemberDirectory.owner(data.store()).isPresent();
-    }
-
     /// Members that still run could go on as a second cluster, which the same clients trust.
     private static void requireSoleSurvivor(UpDataDirectory data, List<String> peers) {
-        if (!hasStore(data)) {
-            throw new StartupException("--force-new-cluster: there is no store in " + data.root());
-        }
+
         // The store ignores a flag that was left on.
         if (Files.exists(data.store().resolve("force-new-cluster.done"))) {
             return;

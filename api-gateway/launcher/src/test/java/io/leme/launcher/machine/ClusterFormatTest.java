@@ -31,7 +31,8 @@ class ClusterFormatTest {
         assertRoundTrip("{\"generation\":1,\"files\":{\"ca.crt\":\"PEM\"}}", ClusterKeys.class);
         assertRoundTrip(
                 """
-                {"name":"b","peerUrl":"https://b:2380","token":"cd","peers":["https://a:2380"],
+                {"name":"b","peerUrl":"https://b:2380","behindNat":false,
+                 "token":"cd","peers":["https://a:2380"],
                  "flags":{"own":{"--name":["b"]},"shared":{"--workers":["true"]},
                  "files":{"--token-auth-file":"cluster/inherited-token-auth-file"}}}
                 """,

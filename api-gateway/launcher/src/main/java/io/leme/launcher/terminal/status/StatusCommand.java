@@ -49,7 +49,8 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
 
     private static boolean isSilent(StoreHealth store) {
         return store.members().isEmpty()
-                && store.errors().stream().anyMatch(each -> each.endsWith("in time"));
+                && store.errors().stream()
+                        .anyMatch(each -> each.matches(".*(in time|timed out|list the members)"));
     }
 
     private StatusReport report() {
