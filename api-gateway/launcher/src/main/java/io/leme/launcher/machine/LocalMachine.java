@@ -39,7 +39,7 @@ final class LocalMachine implements AutoCloseable {
     private static final ByteSequence RECORD = ByteSequence.utf8("leme/cluster");
     private static final Duration ROUND = Duration.ofSeconds(1);
 
-    /// New keys count as used after so many rounds, in which the servers read their files again.
+    /// Rounds to wait before reporting new keys, because the servers have to reload them first.
     private static final int RELOAD_ROUNDS = 5;
 
     private final MachineContext context;

@@ -28,12 +28,14 @@ public final class MachineCheck {
         }
         files.finishInstallation();
         Optional<MachineFiles.Saved> saved = files.saved().filter(each -> !each.peers().isEmpty());
-        if (settings.machine().forced()) {
+        // The store ignores a flag that was left on, so such a start gets the usual checks.
+        if (settings.machine().forced()
+                && Files.notExists(data.store().resolve("force-new-cluster.done"))) {
             if (!hasStore) {
                 throw new StartupException(
                         "--force-new-cluster: there is no store in " + data.root());
             }
-            requireSoleSurvivor(data, saved.map(MachineFiles.Saved::peers).orElse(List.of()));
+            requireSoleSurvivor(saved.map(MachineFiles.Saved::peers).orElse(List.of()));
             return List.of();
         }
         if (saved.isEmpty()) {
@@ -50,7 +52,7 @@ public final class MachineCheck {
         }
         requireSameMember(settings, saved.get());
         requireKeys(settings);
-        // Without its store, a member would deny its votes and the writes that it has acknowledged.
+        // Without its store, a member has forgotten its votes and its acknowledged writes.
         if (files.hasServed() && !hasStore) {
             throw new StartupException(
                     ("%s is lost: run 'leme member remove %s' on another machine, and join with an"
@@ -62,12 +64,8 @@ public final class MachineCheck {
     }
 
     /// Members that still run could go on as a second cluster, which the same clients trust.
-    private static void requireSoleSurvivor(UpDataDirectory data, List<String> peers) {
+    private static void requireSoleSurvivor(List<String> peers) {
 
-        // The store ignores a flag that was left on.
-        if (Files.exists(data.store().resolve("force-new-cluster.done"))) {
-            return;
-        }
         for (String peer : peers) {
             if (PeerPorts.speaksTls(peer)) {
                 throw new StartupException(

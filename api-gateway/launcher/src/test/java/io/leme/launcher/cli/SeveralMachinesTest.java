@@ -161,6 +161,10 @@ class SeveralMachinesTest {
         }
 
         assertThatThrownBy(() -> clone.start("")).hasMessageContaining("running already");
+        Path forced = Files.createFile(clone.data.resolve("store/force-new-cluster.done"));
+        assertThatThrownBy(() -> clone.start("--force-new-cluster"))
+                .hasMessageContaining("running already");
+        Files.delete(forced);
         assertThatThrownBy(() -> clone.start(clone.ports())).hasMessageContaining("no new member");
         assertThatThrownBy(() -> clone.join(original.invite()))
                 .hasMessageContaining("data of member");
