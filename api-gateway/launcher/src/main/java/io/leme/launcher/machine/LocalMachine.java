@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 final class LocalMachine implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMachine.class);
     private static final ByteSequence RECORD = ByteSequence.utf8("leme/cluster");
+    private static final int MAX_CONFLICTS = 100;
     private static final Duration ROUND = Duration.ofSeconds(1);
 
     /// Rounds to wait before reporting new keys, because the servers have to reload them first.
@@ -111,7 +112,7 @@ final class LocalMachine implements AutoCloseable {
     /// Changes the record, after it has been cleared of removed members and got this machine's
     /// entry.
     ClusterRecord update(Change change) throws IOException {
-        while (true) {
+        for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
             Optional<KeyValue> stored = client.kv().get(RECORD).first();
             ClusterRecord old =
                     stored.isEmpty()
@@ -128,6 +129,7 @@ final class LocalMachine implements AutoCloseable {
                 return next;
             }
         }
+        throw new IOException("other machines keep changing the cluster's record; try again");
     }
 
     private boolean swap(long revision, ClusterRecord next) throws IOException {

@@ -35,7 +35,10 @@ public final class MachineCheck {
                 throw new StartupException(
                         "--force-new-cluster: there is no store in " + data.root());
             }
-            requireSoleSurvivor(saved.map(MachineFiles.Saved::peers).orElse(List.of()));
+            if (saved.isPresent()) {
+                requireSoleSurvivor(saved.get().peers());
+                requireKeys(settings);
+            }
             return List.of();
         }
         if (saved.isEmpty()) {

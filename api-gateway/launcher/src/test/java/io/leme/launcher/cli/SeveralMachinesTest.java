@@ -134,6 +134,8 @@ class SeveralMachinesTest {
 
         a.close();
         b.close();
+        assertThatThrownBy(() -> b.start("--force-new-cluster --encrypt-secrets"))
+                .hasMessageContaining("encryption.yaml is missing");
         b.start("--force-new-cluster").send("GET", SECRETS + "/alone", "");
         write(machine("c").join(b.invite(), "--name=leme"), "regrown");
         b.close();
