@@ -46,6 +46,7 @@
     <module>api-gateway/http</module>
     <module>api-gateway/history</module>
     <module>api-gateway/server</module>
+    <module>api-gateway/controllers</module>
     <module>api-gateway/simulation</module>
     <module>api-gateway/console</module>
     <module>api-gateway/launcher</module>
@@ -236,6 +237,11 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
+        <artifactId>leme-gateway-controllers</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.leme</groupId>
         <artifactId>leme-gateway-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -312,7 +318,7 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
-        <artifactId>leme-gateway-simulation</artifactId>
+        <artifactId>leme-gateway-controllers</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>

@@ -19,6 +19,7 @@
   <allow class="io.leme.gateway.kind.network.allocation.AddressRange"/>
   <allow class="io.leme.gateway.outbound.HttpUrl"/>
   <allow class="io.leme.gateway.server.AdvertisedAddress"/>
+  <allow pkg="io.leme.controllers.config"/>
   <allow pkg="io.leme.simulation.config"/>
   <allow pkg="io.leme.launcher.flag"/>
   <allow pkg="io.leme" local-only="true"/>
@@ -67,6 +68,7 @@
   <subpackage name="cluster">
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway"/>
+    <allow pkg="io.leme.controllers"/>
     <allow pkg="io.leme.simulation"/>
   </subpackage>
 </import-control>

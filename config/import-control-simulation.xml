@@ -17,11 +17,13 @@
   <allow pkg="io.leme.common"/>
   <allow pkg="io.leme.machinery"/>
   <allow pkg="io.leme.simulation.config"/>
-  <allow pkg="io.leme.simulation.informer"/>
+  <allow pkg="io.leme.controllers.config"/>
+  <allow pkg="io.leme.controllers.informer"/>
+  <allow pkg="io.leme.controllers" local-only="true"/>
   <allow pkg="io.leme.simulation" local-only="true"/>
 
-  <subpackage name="scheduler|node" regex="true">
-    <allow pkg="io.leme.simulation.scheduler"/>
+  <subpackage name="node">
+    <allow pkg="io.leme.controllers.scheduler"/>
     <allow pkg="io.leme.simulation.node"/>
   </subpackage>
 
@@ -32,14 +34,5 @@
 
   <subpackage name="backend">
     <allow pkg="javax.crypto"/>
-  </subpackage>
-
-  <subpackage name="controller">
-    <allow pkg="io.leme.simulation.controller"/>
-
-    <subpackage name="certificate">
-      <allow pkg="org.bouncycastle"/>
-      <allow pkg="javax.crypto"/>
-    </subpackage>
   </subpackage>
 </import-control>

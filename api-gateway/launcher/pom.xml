@@ -78,6 +78,10 @@
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-controllers</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
       <artifactId>leme-gateway-simulation</artifactId>
     </dependency>
     <dependency>
@@ -172,7 +176,7 @@
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
-          <artifactId>leme-gateway-simulation</artifactId>
+          <artifactId>leme-gateway-controllers</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -14,7 +14,7 @@
   <artifactId>leme-gateway-simulation</artifactId>
 
   <name>Leme gateway simulation</name>
-  <description>Workload controllers, a scheduler and simulated nodes: a cluster for tests.</description>
+  <description>Simulated nodes, networks and volumes: a cluster for tests.</description>
 
   <properties>
     <leme.module>io.leme.simulation</leme.module>
@@ -24,26 +24,9 @@
   <dependencies>
     <dependency>
       <groupId>io.leme</groupId>
-      <artifactId>leme-gateway-machinery</artifactId>
+      <artifactId>leme-gateway-controllers</artifactId>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The tests of other modules use its fixtures. -->
-          <execution>
-            <id>fixtures</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 
   <profiles>
     <profile>
@@ -54,6 +37,13 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-gateway-controllers</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-server</artifactId>

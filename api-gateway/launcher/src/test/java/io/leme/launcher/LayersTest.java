@@ -40,6 +40,7 @@ final class LayersTest {
                             "io.leme.common",
                             "io.leme.machinery",
                             "io.leme.gateway",
+                            "io.leme.controllers",
                             "io.leme.simulation",
                             "io.leme.launcher");
 

@@ -1,11 +1,11 @@
 package io.leme.launcher.cli;
 
+import io.leme.controllers.config.JoinCredentials;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.simulation.config.JoinCredentials;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;

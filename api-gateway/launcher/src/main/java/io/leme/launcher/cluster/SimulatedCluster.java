@@ -1,6 +1,8 @@
 package io.leme.launcher.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.config.DeviceMatcher;
+import io.leme.controllers.config.GatewayFacilities;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.cel.DeviceSelectors;
 import io.leme.gateway.http.RequestInterceptor;
@@ -15,8 +17,6 @@ import io.leme.machinery.clock.ClusterClock;
 import io.leme.simulation.ClusterComponents;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
-import io.leme.simulation.config.DeviceMatcher;
-import io.leme.simulation.config.GatewayFacilities;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.node.stream.SimulatedContainers;
 import io.leme.simulation.node.stream.shell.WrittenFiles;

@@ -1,12 +1,12 @@
 package io.leme.launcher.cluster;
 
+import io.leme.controllers.config.ControlPlaneMachine;
+import io.leme.controllers.config.JoinCredentials;
+import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.server.ApiExtension;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.machinery.clock.ClusterClock;
 import io.leme.simulation.ClusterComponents;
-import io.leme.simulation.config.ControlPlaneMachine;
-import io.leme.simulation.config.JoinCredentials;
-import io.leme.simulation.config.WorkerSettings;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.concurrent.ExecutionException;

@@ -1,12 +1,12 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.config.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

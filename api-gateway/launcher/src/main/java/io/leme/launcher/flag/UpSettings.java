@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.GatewayCommands;
+import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BrowserSettings;
@@ -10,7 +11,6 @@ import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.config.WorkerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

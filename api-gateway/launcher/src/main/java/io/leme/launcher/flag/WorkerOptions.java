@@ -1,12 +1,12 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ServiceSettings;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.simulation.config.WorkerSettings;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.SocketException;

@@ -3,6 +3,7 @@ package io.leme.launcher.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.controllers.ClusterFixture;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -10,7 +11,6 @@ import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.ResourceVersionMatch;
 import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
-import io.leme.simulation.ClusterFixture;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.node.SimulatedNodes;
 import io.leme.simulation.node.UsageMetrics;

@@ -19,5 +19,8 @@ public final class SimulationKeys {
     /// The CSI driver of simulated volumes.
     public static final String VOLUME_DRIVER = "volumes.simulation.leme.io";
 
+    /// The annotation of `kube-system` that bounds how far cluster time is ahead.
+    public static final String TIME_OFFSET = PREFIX + "time-offset-seconds";
+
     private SimulationKeys() {}
 }

@@ -1,10 +1,10 @@
 package io.leme.simulation.backend;
 
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.backend.ServiceBackend.LocalProgram;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.informer.ControllerContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,9 @@
 package io.leme.simulation.backend;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.EventRecorder;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -13,9 +16,6 @@ import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
 import io.leme.machinery.view.ServiceType;
 import io.leme.machinery.view.ServiceView;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.ObjectIndex;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.leme.simulation.network;
 
+import io.leme.controllers.informer.Controller;
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.simulation.informer.Controller;
-import io.leme.simulation.informer.ControllerContext;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

@@ -1,12 +1,12 @@
 package io.leme.simulation.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.view.ServiceView;
-import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
 import io.leme.simulation.node.PodAddresses;
 import java.util.Comparator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.leme.simulation.network;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.EventRecorder;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.Informer;
 import java.time.Duration;
 
 /// Gives a simulated address to each Ingress that has none.

@@ -1,13 +1,13 @@
 package io.leme.simulation.network;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.ObjectController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.ServiceType;
 import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.ObjectController;
 
 /// Gives each load balancer an address at which nothing listens, so that tools that wait for one go
 /// on. The API removes it when the type of the Service changes.

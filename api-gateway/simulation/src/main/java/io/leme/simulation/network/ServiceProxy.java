@@ -1,6 +1,12 @@
 package io.leme.simulation.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.Controller;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.EventRecorder;
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -8,12 +14,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ServiceType;
 import io.leme.machinery.view.ServiceView;
 import io.leme.simulation.config.NetworkSettings;
-import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;

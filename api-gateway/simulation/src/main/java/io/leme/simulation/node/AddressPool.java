@@ -1,7 +1,7 @@
 package io.leme.simulation.node;
 
-import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectIndex;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Hands out the addresses of 198.19.0.0/16 that no node has yet. It takes them in turn, so an

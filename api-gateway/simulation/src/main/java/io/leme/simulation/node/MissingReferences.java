@@ -3,14 +3,14 @@ package io.leme.simulation.node;
 import static io.leme.simulation.node.pod.PodChecks.firstFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.Informer;
 import io.leme.simulation.node.assumed.AssumedObjects;
 import io.leme.simulation.node.pod.PodChecks;
 import java.util.List;

@@ -3,13 +3,13 @@ package io.leme.simulation.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.Informer;
 import java.util.List;
 
 /// Keeps the status and the standard labels of each simulated node that is not silent.

@@ -1,9 +1,9 @@
 package io.leme.simulation.node;
 
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.leme.simulation.node;
 
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.informer.Informer;
 import io.leme.simulation.node.pod.Stage;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

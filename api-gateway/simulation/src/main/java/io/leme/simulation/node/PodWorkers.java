@@ -1,6 +1,12 @@
 package io.leme.simulation.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.Controller;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.EventRecorder;
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -10,12 +16,6 @@ import io.leme.machinery.placement.Tolerations;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.informer.Change;
-import io.leme.simulation.informer.Controller;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
 import io.leme.simulation.node.assumed.AssumedObjects;
 import io.leme.simulation.node.pod.PodChecks;
 import io.leme.simulation.node.pod.PodEvent;

@@ -1,8 +1,8 @@
 package io.leme.simulation.node;
 
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;

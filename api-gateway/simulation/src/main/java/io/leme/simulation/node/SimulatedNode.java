@@ -1,14 +1,14 @@
 package io.leme.simulation.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.EventRecorder;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.placement.Taint;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.EventRecorder;
-import io.leme.simulation.informer.Informer;
 import io.leme.simulation.node.pod.SysctlAllowlist;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.leme.simulation.node;
 
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.Informer;
 
 /// Starts the simulated nodes.
 public final class SimulatedNodes {

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.backend.SimulatedWebhook;
 import io.leme.machinery.backend.SimulatedWebhook.Phase;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.simulation.ClusterFixture;
-import io.leme.simulation.informer.ControllerContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;

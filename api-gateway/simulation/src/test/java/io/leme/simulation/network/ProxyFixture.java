@@ -2,12 +2,12 @@ package io.leme.simulation.network;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.endpoint.EndpointControllers;
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.simulation.ClusterFixture;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.controller.endpoint.EndpointControllers;
-import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.node.SimulatedNodes;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package io.leme.simulation.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.simulation.informer.ControllerContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,9 +2,9 @@ package io.leme.simulation.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.simulation.ClusterFixture;
-import io.leme.simulation.informer.ControllerContext;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

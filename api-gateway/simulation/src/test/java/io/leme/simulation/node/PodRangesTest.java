@@ -2,12 +2,12 @@ package io.leme.simulation.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.simulation.ClusterFixture;
 import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.informer.ControllerContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

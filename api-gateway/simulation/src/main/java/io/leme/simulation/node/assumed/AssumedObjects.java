@@ -1,6 +1,9 @@
 package io.leme.simulation.node.assumed;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.Controller;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -8,9 +11,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.informer.Controller;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.Informer;
 import io.leme.simulation.node.assumed.AssumptionStore.Assumption;
 import io.leme.simulation.node.pod.PodEvent;
 import java.time.Duration;

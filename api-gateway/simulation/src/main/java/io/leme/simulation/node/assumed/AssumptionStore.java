@@ -1,11 +1,11 @@
 package io.leme.simulation.node.assumed;
 
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.SimulationKeys;
-import io.leme.simulation.informer.Informer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,9 @@
 package io.leme.simulation.node.assumed;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -9,9 +12,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

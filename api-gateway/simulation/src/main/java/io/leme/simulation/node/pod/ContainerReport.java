@@ -3,8 +3,8 @@ package io.leme.simulation.node.pod;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.simulation.informer.ApiFields;
 import java.time.Instant;
 import java.util.stream.Stream;
 

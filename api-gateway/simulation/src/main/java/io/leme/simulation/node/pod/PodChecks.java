@@ -1,12 +1,12 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.view.ContainerView;
-import io.leme.simulation.informer.ControllerContext;
-import io.leme.simulation.informer.Informer;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;

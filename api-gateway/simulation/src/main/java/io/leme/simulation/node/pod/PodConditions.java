@@ -2,10 +2,10 @@ package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.StatusEdits;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.informer.StatusEdits;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;

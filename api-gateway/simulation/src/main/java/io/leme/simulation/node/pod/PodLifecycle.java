@@ -2,11 +2,11 @@ package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.ApiFields;
+import io.leme.controllers.informer.StatusEdits;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.PodPhase;
-import io.leme.simulation.informer.ApiFields;
-import io.leme.simulation.informer.StatusEdits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.common.digest.Digests;
+import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.workqueue.Backoff;
-import io.leme.simulation.informer.ApiFields;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.simulation.informer.Informer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -8,7 +9,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.simulation.informer.ApiFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

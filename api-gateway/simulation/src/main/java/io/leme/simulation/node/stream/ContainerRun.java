@@ -2,8 +2,8 @@ package io.leme.simulation.node.stream;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.simulation.informer.ApiFields;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -5,11 +5,11 @@ import static io.leme.machinery.apiclient.ApiKind.VOLUME;
 import static io.leme.machinery.apiclient.ApiKind.VOLUME_CLAIM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.volume.VolumeControllers;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.simulation.ClusterFixture;
-import io.leme.simulation.controller.volume.VolumeControllers;
-import io.leme.simulation.informer.ControllerContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

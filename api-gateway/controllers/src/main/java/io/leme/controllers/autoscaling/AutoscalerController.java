@@ -1,0 +1,172 @@
+package io.leme.controllers.autoscaling;
+
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.ObjectController;
+import io.leme.machinery.apiclient.ApiClient;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.selector.LabelSelector;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Decides when a HorizontalPodAutoscaler is evaluated: when its spec changes, when a window or a
+/// policy period ends, at a fixed interval, and when its target or its pods change.
+///
+/// A change of the pods or of the target causes an evaluation only if the target has exactly its
+/// replicas, all ready. While pods start or stop, their metrics do not show the lasting load, and
+/// each rescaling would cause the next. With real nodes, such a change waits for the interval.
+public final class AutoscalerController extends ObjectController {
+    private static final int WORKERS = 2;
+
+    private final boolean simulated;
+    private final ApiClient annotated;
+    private final Informer pods;
+
+    /// One entry for each autoscaler that exists.
+    private final Map<NamespacedName, AutoscalerState> states = new ConcurrentHashMap<>();
+
+    private AutoscalerController(ControllerContext context, boolean simulated) {
+        super(context, ApiKind.AUTOSCALER, WORKERS, "horizontal-pod-autoscaler");
+        this.simulated = simulated;
+        this.annotated = simulated ? context.administrator("system:metrics-simulation") : client;
+        this.pods = context.informer(ApiKind.POD);
+    }
+
+    /// @param simulated whether annotations and simulated nodes stand in for metrics servers
+    public static void register(ControllerContext context, boolean simulated) {
+        new AutoscalerController(context, simulated).listen();
+    }
+
+    private void listen() {
+        controller.watch(objects, AutoscalerController::affectsScaling);
+        if (simulated) {
+            context.listen(context.informer(ApiKind.NAMESPACE), this::metricsChanged);
+            context.listen(context.informer(ApiKind.SERVICE), this::metricsChanged);
+        }
+        context.listen(pods, this::podChanged);
+        context.onReset(() -> {
+            states.keySet().forEach(controller::enqueue);
+            states.clear();
+        });
+        context.scalableWorkloads().forEach(each -> context.listen(each, this::workloadChanged));
+    }
+
+    private static boolean affectsScaling(Change change) {
+        return change.affects(KubeObject::spec) || affectsAnnotations(change);
+    }
+
+    private static boolean affectsAnnotations(Change change) {
+        return change.affects(object -> object.metadata().path("annotations"));
+    }
+
+    /// Notices a target that is created after its autoscaler, is scaled by somebody else, or gets
+    /// another simulated load by an annotation.
+    private void workloadChanged(Change change) {
+        if (!affectsScaling(change)) {
+            return;
+        }
+        KubeObject workload = change.object();
+        for (KubeObject autoscaler : objects.in(workload.namespace())) {
+            if (autoscaler.spec().at("/scaleTargetRef/name").asText().equals(workload.name())) {
+                controller.enqueue(autoscaler.key());
+            }
+        }
+    }
+
+    /// Notices the annotations of the objects that usually have `Object` and `External` metrics.
+    private void metricsChanged(Change change) {
+        KubeObject object = change.object();
+        String namespace = object.namespace().isEmpty() ? object.name() : object.namespace();
+        List<KubeObject> readers = objects.in(namespace);
+        if (!readers.isEmpty()
+                && affectsAnnotations(change)
+                && change.anyState(MetricAnnotation::isOn)) {
+            controller.enqueueAll(readers);
+        }
+    }
+
+    private void podChanged(Change change) {
+        for (KubeObject autoscaler : objects.in(change.object().namespace())) {
+            if (change.anyState(pod -> selects(autoscaler, pod))) {
+                controller.enqueuePaced(
+                        autoscaler.key(), autoscaler.status().path("currentReplicas").asInt());
+            }
+        }
+    }
+
+    private boolean selects(KubeObject autoscaler, KubeObject pod) {
+        AutoscalerState state = states.get(autoscaler.key());
+        return state != null && state.selects(pod);
+    }
+
+    @Override
+    protected void forget(NamespacedName key) {
+        states.remove(key);
+    }
+
+    @Override
+    protected void sync(KubeObject autoscaler) {
+        NamespacedName key = autoscaler.key();
+        AutoscalerState state =
+                states.compute(
+                        key,
+                        (_, known) ->
+                                known != null && known.isOf(autoscaler)
+                                        ? known
+                                        : new AutoscalerState(autoscaler));
+        evaluate(autoscaler, state);
+        state.nextChange().ifPresent(at -> controller.enqueueAt(key, at));
+        controller.enqueueAfterWallTime(key, state.untilInterval(context.wallTime()));
+    }
+
+    private void evaluate(KubeObject autoscaler, AutoscalerState state) {
+        Instant now = context.now();
+        var values =
+                new MetricValues(annotated, context.gateway().aggregated(), autoscaler, simulated);
+        ZeroScaling zero = ZeroScaling.of(context.gateway().features());
+        var evaluation = new AutoscalerEvaluation(client, events, autoscaler, values, zero, now);
+        Optional<ScaleTarget> target = evaluation.readTarget();
+        Optional<LabelSelector> selector = target.flatMap(ScaleTarget::selector);
+        // Before the pods are read, so that no change of them is missed.
+        state.follow(selector);
+        List<KubeObject> selected =
+                selector.map(each -> pods.select(autoscaler.namespace(), each)).orElse(List.of());
+        Optional<Instant> nextChange = Optional.empty();
+        if (target.isPresent()) {
+            if (!state.isDue(autoscaler, now, context.wallTime())
+                    && canWait(target.get(), selected, autoscaler)) {
+                return;
+            }
+            nextChange =
+                    evaluation.scale(
+                            target.get(),
+                            selected,
+                            autoscalersOf(autoscaler.namespace(), selected),
+                            state.history(target.get()));
+        }
+        evaluation.writeStatus();
+        state.evaluated(autoscaler, context.wallTime(), nextChange);
+    }
+
+    /// Whether the evaluation waits until the target has settled. It does not if the target is
+    /// outside `minReplicas` and `maxReplicas`, because correcting that needs no metrics.
+    private boolean canWait(ScaleTarget target, List<KubeObject> pods, KubeObject autoscaler) {
+        // Real metrics lag, so they would still show the load from before the last rescaling.
+        return (!simulated || !target.isSettled(pods))
+                && ScalingBehavior.of(autoscaler.spec()).allows(target.replicas());
+    }
+
+    private List<NamespacedName> autoscalersOf(String namespace, List<KubeObject> selected) {
+        return objects.in(namespace).stream()
+                .filter(other -> selected.stream().anyMatch(pod -> selects(other, pod)))
+                .map(KubeObject::key)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,55 @@
+package io.leme.controllers.certificate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.Controller;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
+import io.leme.machinery.apiclient.ApiClient;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.meta.NamespacedName;
+import java.time.InstantSource;
+import java.util.function.Consumer;
+
+/// Signs the kubeconfig in `kube-public/cluster-info` with each bootstrap token, so that a node
+/// that has only a token can tell the real cluster from another.
+record BootstrapSigner(
+        Informer configMaps, Informer secrets, ApiClient client, InstantSource wallClock) {
+    private static final String SIGNATURE_PREFIX = "jws-kubeconfig-";
+
+    static void register(ControllerContext context) {
+        var self =
+                new BootstrapSigner(
+                        context.informer(ApiKind.CONFIG_MAP),
+                        context.informer(ApiKind.SECRET),
+                        context.clientOf("bootstrap-signer"),
+                        context.clock().wallTimers());
+        Controller controller = context.controller("bootstrap-signer", 1, self::sync);
+        Consumer<Change> listener =
+                change -> {
+                    if (change.object().key().equals(ClusterInfoPublisher.KEY)
+                            || BootstrapToken.of(change.object()).isPresent()) {
+                        controller.enqueue(ClusterInfoPublisher.KEY);
+                    }
+                };
+        context.listen(self.configMaps, listener);
+        context.listen(self.secrets, listener);
+    }
+
+    private void sync(NamespacedName key) {
+        configMaps
+                .get(key)
+                .filter(info -> info.tree().path("data").has(ClusterInfoPublisher.KUBECONFIG))
+                .ifPresent(info ->
+                        client.update(info, changed -> sign(changed.withObjectProperty("data"))));
+    }
+
+    private void sign(ObjectNode data) {
+        String content = data.path(ClusterInfoPublisher.KUBECONFIG).asText();
+        data.properties().removeIf(entry -> entry.getKey().startsWith(SIGNATURE_PREFIX));
+        secrets.in(BootstrapToken.NAMESPACE).stream()
+                .flatMap(secret -> BootstrapToken.of(secret).stream())
+                .filter(token -> token.maySign(wallClock.instant()))
+                .forEach(token -> data.put(SIGNATURE_PREFIX + token.id(), token.sign(content)));
+    }
+}

@@ -1,0 +1,78 @@
+package io.leme.controllers.device;
+
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.Controller;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.placement.DeviceClaims;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Wires the controllers. Their classes are loaded when the first pod or claim needs them.
+///
+/// Threads: any.
+public final class ResourceClaimControllers {
+    private static final int WORKERS = 2;
+
+    private final ControllerContext context;
+    private final Informer claims;
+    private final Controller ofPods;
+    private final Controller ofClaims;
+    private @Nullable Syncs syncs;
+
+    private record Syncs(PodClaimSync pods, ClaimRelease release, DeviceTaintEviction eviction) {}
+
+    private ResourceClaimControllers(ControllerContext context) {
+        this.context = context;
+        this.claims = context.informer(DeviceClaims.CLAIM);
+        this.ofPods =
+                context.controller("pod-resource-claims", WORKERS, key -> syncs().pods().sync(key));
+        this.ofClaims = context.controller("resource-claim", WORKERS, this::syncClaim);
+    }
+
+    public static void register(ControllerContext context) {
+        if (context.clientOf(PodClaimSync.ACCOUNT).discover(DeviceClaims.CLAIM).isPresent()) {
+            var controllers = new ResourceClaimControllers(context);
+            context.listen(context.informer(ApiKind.POD), controllers::podChanged);
+            context.listen(controllers.claims, controllers::claimChanged);
+        }
+    }
+
+    private void podChanged(Change change) {
+        KubeObject pod = change.object();
+        boolean extended = pod.status().has("extendedResourceClaimStatus");
+        if (pod.spec().has("resourceClaims") || extended) {
+            ofPods.enqueue(pod.key());
+            DeviceClaims.of(pod).forEach(ofClaims::enqueue);
+        }
+    }
+
+    private void claimChanged(Change change) {
+        NamespacedName key = change.object().key();
+        ofClaims.enqueue(key);
+        ofPods.enqueueAll(
+                context.informer(ApiKind.POD).indexed(PodClaimSync.PODS_BY_CLAIM, key.path()));
+    }
+
+    private void syncClaim(NamespacedName key) {
+        Optional<KubeObject> claim = claims.get(key);
+        if (claim.isPresent()) {
+            syncs().release().sync(claim.get());
+            syncs().eviction().sync(claim.get());
+        }
+    }
+
+    private synchronized Syncs syncs() {
+        if (syncs == null) {
+            syncs =
+                    new Syncs(
+                            new PodClaimSync(context, ofPods),
+                            new ClaimRelease(context),
+                            new DeviceTaintEviction(context, ofClaims));
+        }
+        return syncs;
+    }
+}

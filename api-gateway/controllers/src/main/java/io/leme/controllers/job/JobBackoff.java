@@ -1,0 +1,92 @@
+package io.leme.controllers.job;
+
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.workqueue.Backoff;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/// The pause before a failed pod is replaced: 10 seconds, doubled for each further failure since
+/// the last success, up to 10 minutes.
+///
+/// It is derived from the pods, so that it outlasts a restart. Only the failures of pods that were
+/// deleted are kept in memory.
+///
+/// Threads: any, but one for each job at a time.
+final class JobBackoff {
+    private static final Backoff PAUSES =
+            new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+
+    /// More failures than these do not make the pause longer.
+    private static final int MAX_FAILURES = 7;
+
+    private final Map<NamespacedName, List<Failure>> ofDeletedPods = new ConcurrentHashMap<>();
+
+    private record Failure(String jobUid, String podUid, Instant at) {}
+
+    /// The end of the pause after this many failures, at least one.
+    static Instant endsAt(long failures, Instant lastFailure) {
+        return lastFailure.plus(PAUSES.after((int) Math.min(failures, MAX_FAILURES)));
+    }
+
+    /// The end of the pause of a job; empty if nothing has failed since the last success.
+    Optional<Instant> endsAt(JobProgress progress) {
+        List<Instant> failures = new ArrayList<>();
+        remembered(progress.job()).forEach(failure -> failures.add(failure.at()));
+        progress.pods().stream()
+                .filter(pod -> pod.isFailed() && !pod.object().isTerminating())
+                .forEach(pod -> failures.add(pod.finishedAt()));
+        if (!failures.isEmpty()) {
+            progress.pods().stream()
+                    .filter(JobPod::isSucceeded)
+                    .map(JobPod::finishedAt)
+                    .max(Comparator.naturalOrder())
+                    .ifPresent(success -> failures.removeIf(success::isAfter));
+        }
+        return failures.stream()
+                .max(Comparator.naturalOrder())
+                .map(last -> endsAt(failures.size(), last));
+    }
+
+    /// Notes the failed pods that are about to disappear. Those that the controller has deleted are
+    /// not tracked, and are no failures.
+    void remember(JobProgress progress) {
+        KubeObject job = progress.job();
+        Map<String, Failure> byPod = new LinkedHashMap<>();
+        remembered(job).forEach(failure -> byPod.put(failure.podUid(), failure));
+        for (JobPod pod : progress.tracked()) {
+            if (pod.isFailed() && pod.object().isTerminating()) {
+                byPod.putIfAbsent(pod.uid(), new Failure(job.uid(), pod.uid(), pod.finishedAt()));
+            }
+        }
+        if (!byPod.isEmpty()) {
+            ofDeletedPods.put(
+                    job.key(),
+                    byPod.values().stream()
+                            .sorted(Comparator.comparing(Failure::at).reversed())
+                            .limit(MAX_FAILURES)
+                            .toList());
+        }
+    }
+
+    void forgetAll() {
+        ofDeletedPods.clear();
+    }
+
+    void forget(NamespacedName job) {
+        ofDeletedPods.remove(job);
+    }
+
+    private Stream<Failure> remembered(KubeObject job) {
+        return ofDeletedPods.getOrDefault(job.key(), List.of()).stream()
+                .filter(failure -> failure.jobUid().equals(job.uid()));
+    }
+}

@@ -1,0 +1,179 @@
+package io.leme.controllers.job;
+
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.job.JobStatusWriter.JobPodCounts;
+import io.leme.controllers.owner.PodControl;
+import io.leme.controllers.owner.SlowStart;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.view.PodView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The controller of Jobs, and the two that clean up after it.
+public final class JobController extends ObjectController {
+    /// Bounds the pacing, because the counters of a Job also include pods that are long gone.
+    private static final int MAX_PACED_PODS = 20_000;
+
+    private static final int WORKERS = 4;
+
+    private final JobPodControl podControl;
+    private final JobBackoff backoff = new JobBackoff();
+
+    private JobController(ControllerContext context) {
+        super(context, ApiKind.JOB, WORKERS, "job-controller");
+        this.podControl =
+                new JobPodControl(
+                        client, new PodControl(client, events), context.informer(ApiKind.POD));
+    }
+
+    public static void register(ControllerContext context) {
+        var self = new JobController(context);
+        context.onReset(self.backoff::forgetAll);
+        context.listen(self.objects, change -> self.enqueue(change.object()));
+        context.listen(context.informer(ApiKind.POD), self::podChanged);
+        OrphanedJobPods.register(context);
+        FinishedJobCleaner.register(context);
+    }
+
+    @Override
+    protected void forget(NamespacedName key) {
+        backoff.forget(key);
+    }
+
+    @Override
+    protected void sync(KubeObject job) {
+        NamespacedName key = job.key();
+        if (Jobs.isFinished(job) || Jobs.isManagedByOther(job)) {
+            backoff.forget(key);
+            return;
+        }
+        Instant now = context.now();
+        var progress = new JobProgress(job, JobSpec.of(job.spec()), podControl.claim(job));
+        var status = new JobStatusWriter(client, events, progress, now);
+        Optional<JobOutcome> outcome = JobOutcome.of(progress, status.deadline(), now);
+        if (outcome.isPresent()) {
+            finish(progress, status, outcome.get());
+        } else {
+            status.deadline().ifPresent(deadline -> controller.enqueueAt(key, deadline));
+            run(progress, status, now);
+        }
+    }
+
+    private void run(JobProgress progress, JobStatusWriter status, Instant now) {
+        KubeObject job = progress.job();
+        status.recordSuspension();
+        backoff.remember(progress);
+        var counts = new JobPodCounts(progress);
+        try {
+            if (!job.isTerminating()) {
+                scale(progress, counts, now);
+            }
+        } finally {
+            // A refused pod must not hold up the counting of the others.
+            status.recordCounts(counts);
+            count(status, progress.releasable(job.isTerminating()), JobPod::countsAsFailure);
+            status.write();
+        }
+    }
+
+    private void scale(JobProgress progress, JobPodCounts counts, Instant now) {
+        KubeObject job = progress.job();
+        JobPlan plan = JobPlan.of(progress, () -> backoff.endsAt(progress), now);
+        plan.retryAt().ifPresent(at -> controller.enqueueAt(job.key(), at));
+        SlowStart.forEach(
+                plan.surplus(),
+                pod -> {
+                    podControl.deleteUncounted(job, pod);
+                    counts.deleted(pod);
+                });
+        SlowStart.forEach(
+                plan.newPods(),
+                pod -> {
+                    podControl.control().create(job, pod);
+                    counts.created();
+                });
+    }
+
+    /// Writes the interim condition before it deletes a pod, so that these deletions can't change
+    /// the outcome after an interruption. The final condition waits until all pods have ended.
+    private void finish(JobProgress progress, JobStatusWriter status, JobOutcome outcome) {
+        var counts = new JobPodCounts(progress);
+        status.recordInterim(outcome);
+        status.recordCounts(counts);
+        List<JobPod> released = progress.releasable(true);
+        count(
+                status,
+                released,
+                pod -> (pod.isFailed() || !outcome.succeeded()) && !pod.isIgnored());
+        boolean allReleased = released.size() == progress.tracked().size();
+        if (allReleased && progress.active().isEmpty() && progress.terminating().isEmpty()) {
+            status.writeFinal(outcome);
+            return;
+        }
+        status.write();
+        if (allReleased) {
+            SlowStart.forEach(progress.active(), pod -> podControl.delete(progress.job(), pod));
+        }
+    }
+
+    /// The first two writes of counting. The third is the next write of the status.
+    private void count(JobStatusWriter status, List<JobPod> pods, Predicate<JobPod> isFailure) {
+        if (!pods.isEmpty()) {
+            status.addUncounted(pods, isFailure);
+            status.write();
+            SlowStart.forEach(pods, podControl::release);
+        }
+        status.countReleased(pods);
+    }
+
+    private void podChanged(Change change) {
+        KubeObject pod = change.object();
+        if (change instanceof Change.Updated(KubeObject before, _) && isClaimedAlike(before, pod)) {
+            if (pod.controller().filter(owner -> owner.is(ApiKind.JOB)).isPresent()
+                    && !countsAlike(before, pod)) {
+                enqueueOwner(pod);
+            }
+            return;
+        }
+        change.states().forEach(this::enqueueOwner);
+        if (pod.controller().isEmpty() && !pod.isTerminating()) {
+            objects.in(pod.namespace()).stream()
+                    .filter(job -> !Jobs.isFinished(job) && pod.matches(job.podSelector()))
+                    .forEach(this::enqueue);
+        }
+    }
+
+    private static boolean isClaimedAlike(KubeObject before, KubeObject after) {
+        return before.controller().equals(after.controller())
+                && before.labels().equals(after.labels());
+    }
+
+    private static boolean countsAlike(KubeObject before, KubeObject after) {
+        return before.isTerminating() == after.isTerminating()
+                && before.asPod().isTerminal() == after.asPod().isTerminal()
+                && before.asPod().isReady() == after.asPod().isReady()
+                && JobPod.isTracked(before) == JobPod.isTracked(after)
+                && JobPod.restarts(before) == JobPod.restarts(after)
+                && before.annotation(PodView.COMPLETION_INDEX)
+                        .equals(after.annotation(PodView.COMPLETION_INDEX));
+    }
+
+    private void enqueueOwner(KubeObject pod) {
+        objects.ownerOf(pod).ifPresent(this::enqueue);
+    }
+
+    private void enqueue(KubeObject job) {
+        long pods =
+                Stream.of("active", "succeeded", "failed")
+                        .mapToLong(count -> job.status().path(count).asLong())
+                        .sum();
+        controller.enqueuePaced(job.key(), (int) Math.min(pods, MAX_PACED_PODS));
+    }
+}

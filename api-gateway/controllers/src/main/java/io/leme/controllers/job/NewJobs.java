@@ -1,0 +1,51 @@
+package io.leme.controllers.job;
+
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Keeps a Job that has just been created from being deleted by a controller. On a real node a pod
+/// takes some seconds, and clients such as Helm rely on that when they start to watch a Job after
+/// creating it. The wait is in wall time, as that of a client is.
+///
+/// Threads: any.
+final class NewJobs {
+    /// The annotation of a Job that a schedule has started, for which no client waits.
+    static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
+
+    static final Duration SHORTEST_LIFE = Duration.ofSeconds(3);
+
+    private final InstantSource wallTime;
+
+    /// By uid, at most one for each Job.
+    private final Map<String, Instant> keptUntil = new ConcurrentHashMap<>();
+
+    /// To be called before other listeners of Jobs are registered.
+    NewJobs(ControllerContext context) {
+        this.wallTime = context.clock().wallTimers();
+        context.listen(context.informer(ApiKind.JOB), this::note);
+    }
+
+    private void note(Change change) {
+        KubeObject job = change.object();
+        if (change instanceof Change.Deleted) {
+            keptUntil.remove(job.uid());
+        } else if (change instanceof Change.Added && job.annotation(SCHEDULED).isEmpty()) {
+            keptUntil.put(job.uid(), wallTime.instant().plus(SHORTEST_LIFE));
+        }
+    }
+
+    /// For how much longer the Job is to stay; empty if it may go.
+    Optional<Duration> remaining(KubeObject job) {
+        return Optional.ofNullable(keptUntil.get(job.uid()))
+                .map(end -> Duration.between(wallTime.instant(), end))
+                .filter(Duration::isPositive);
+    }
+}

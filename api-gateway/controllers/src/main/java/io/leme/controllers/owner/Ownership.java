@@ -1,0 +1,96 @@
+package io.leme.controllers.owner;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.Controller;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
+import io.leme.machinery.apiclient.ApiClient;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/// Finds the objects of an owner: adopts orphans that match, and releases its objects that no
+/// longer do.
+public record Ownership(ApiClient client, Informer dependents) {
+
+    /// Makes a controller sync an owner when one of its objects changes, and when an orphan appears
+    /// that it may adopt.
+    public void watch(ControllerContext context, Controller controller, Informer owners) {
+        context.listen(dependents, change -> controller.enqueueOwners(change, owners.kind()));
+        context.listen(
+                dependents,
+                change -> {
+                    KubeObject object = change.object();
+                    if (mayNeedAdoption(change)) {
+                        for (KubeObject owner : owners.in(object.namespace())) {
+                            if (object.matches(owner.podSelector())) {
+                                controller.enqueue(owner.key());
+                            }
+                        }
+                    }
+                });
+    }
+
+    private static boolean mayNeedAdoption(Change change) {
+        return change.object().controller().isEmpty()
+                && !(change instanceof Change.Deleted)
+                && (change.affects(KubeObject::controller) || change.affects(KubeObject::labels));
+    }
+
+    /// Claims the objects that the selector of the owner matches.
+    public List<KubeObject> claim(KubeObject owner) {
+        LabelSelector selector = owner.podSelector();
+        return claim(owner, object -> object.matches(selector));
+    }
+
+    /// @param belongs whether an object is to be the owner's
+    /// @return the objects that the owner controls afterwards
+    public List<KubeObject> claim(KubeObject owner, Predicate<KubeObject> belongs) {
+        List<KubeObject> claimed = new ArrayList<>();
+        for (KubeObject object : dependents.controlledBy(owner)) {
+            if (belongs.test(object)) {
+                claimed.add(object);
+            } else if (!owner.isTerminating()) {
+                ObjectNode removal = JsonNodeFactory.instance.objectNode().put("$patch", "delete");
+                patch(object, removal.put("uid", owner.uid()));
+            }
+        }
+        List<KubeObject> orphans = dependents.orphans(owner.namespace());
+        orphans.removeIf(object -> object.isTerminating() || !belongs.test(object));
+        if (!orphans.isEmpty() && !owner.isTerminating()) {
+            requireAlive(owner);
+            Set<NamespacedName> known =
+                    claimed.stream().map(KubeObject::key).collect(Collectors.toSet());
+            for (KubeObject orphan : orphans) {
+                if (!known.contains(orphan.key())) {
+                    patch(orphan, owner.reference().asController()).ifPresent(claimed::add);
+                }
+            }
+        }
+        return claimed;
+    }
+
+    /// Asks the server, because the informer may not know yet that the owner was deleted with
+    /// `--cascade=orphan`, and the garbage collector would delete what it adopts.
+    private void requireAlive(KubeObject owner) {
+        if (client.reread(owner).filter(fresh -> !fresh.isTerminating()).isEmpty()) {
+            throw ApiErrors.of(StatusReason.CONFLICT, owner + " has just been deleted");
+        }
+    }
+
+    private Optional<KubeObject> patch(KubeObject object, ObjectNode reference) {
+        ObjectNode patch = reference.objectNode();
+        patch.putObject("metadata").putArray("ownerReferences").add(reference);
+        return client.patchIfPresent(object, "", patch);
+    }
+}

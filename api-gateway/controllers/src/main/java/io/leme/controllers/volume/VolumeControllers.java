@@ -1,0 +1,35 @@
+package io.leme.controllers.volume;
+
+import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.EventRecorder;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+
+/// Registers the controllers of volumes and claims.
+public final class VolumeControllers {
+    private VolumeControllers() {}
+
+    public static void register(ControllerContext context) {
+        new ClaimBinder(context).watch();
+        new VolumeReclaimer(context).watch();
+        new EphemeralClaimController(context).watch();
+        reportExpansions(context);
+    }
+
+    private static void reportExpansions(ControllerContext context) {
+        EventRecorder events =
+                context.events(context.clientOf("expand-controller"), "volume_expand");
+        context.listen(
+                context.informer(ApiKind.VOLUME_CLAIM),
+                change -> {
+                    if (change instanceof Change.Updated(KubeObject before, KubeObject claim)
+                            && claim.asClaim().bytes().compareTo(before.asClaim().bytes()) > 0) {
+                        events.normal(
+                                claim,
+                                "ExternalExpanding",
+                                "waiting for an external controller to expand this PVC");
+                    }
+                });
+    }
+}

@@ -1,0 +1,72 @@
+package io.leme.controllers.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.meta.KubernetesTime;
+import io.leme.machinery.meta.status.ApiErrors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The pod of a StatefulSet returns under its name, possibly before the budget is synced.
+class ReplacedPodTest extends ClusterFixture {
+    private static final ApiKind BUDGET = ApiKind.DISRUPTION_BUDGET;
+
+    private ControllerContext running;
+
+    @BeforeEach
+    void start() {
+        running = run(DisruptionController::register);
+        createReadyPod();
+        create(BUDGET, "{metadata: {name: budget}, spec: {minAvailable: 0, selector: {}}}");
+    }
+
+    @Test
+    void aPodThatIsReplacedInTheSecondOfItsEvictionIsHealthy() {
+        grantEviction();
+        intercept(request -> {
+            if (request.kind().equals(BUDGET)) {
+                throw ApiErrors.serviceUnavailable("not now");
+            }
+        });
+        replacePod();
+        intercept(_ -> {});
+        advanceSeconds(1);
+        assertThat(allowed()).isEqualTo(1);
+
+        grantEviction();
+        assertThat(allowed()).isZero();
+    }
+
+    @Test
+    void aPodThatIsReplacedWhileTheControllerIsStoppedIsHealthy() {
+        grantEviction();
+        running.close();
+        advanceSeconds(1);
+        replacePod();
+
+        run(DisruptionController::register);
+        assertThat(allowed()).isEqualTo(1);
+    }
+
+    private void grantEviction() {
+        String now = KubernetesTime.seconds(clock.instant());
+        patchStatus(BUDGET, "budget", "disruptedPods: {db-0: '%s'}".formatted(now));
+    }
+
+    private void replacePod() {
+        admin.deleteNow(get(ApiKind.POD, "db-0"));
+        createReadyPod();
+    }
+
+    private void createReadyPod() {
+        create(ApiKind.POD, "{metadata: {name: db-0}, spec: {containers: [{name: c, image: i}]}}");
+        setReady("db-0", true);
+    }
+
+    private int allowed() {
+        return get(BUDGET, "budget").status().path("disruptionsAllowed").asInt();
+    }
+}

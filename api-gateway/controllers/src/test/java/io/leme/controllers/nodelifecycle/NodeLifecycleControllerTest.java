@@ -1,0 +1,211 @@
+package io.leme.controllers.nodelifecycle;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.controllers.informer.ControllerContext;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.meta.KubernetesTime;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.placement.Taint;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class NodeLifecycleControllerTest extends NodeLifecycleFixture {
+    private ControllerContext context;
+
+    @BeforeEach
+    void startWithTwoNodes() {
+        context = run(each -> NodeLifecycleController.register(each, /* simulated= */ true));
+        for (String node : List.of("a", "b")) {
+            createNode(node);
+            create(ApiKind.LEASE, "metadata: {namespace: kube-node-lease, name: " + node + "}");
+        }
+    }
+
+    @Test
+    void aSilentNodeAndItsPodsAreMarkedAfterTheGracePeriod() {
+        createPod("p", "nodeName: a");
+        setReady("p", true);
+        advanceWithHeartbeats(50, "b");
+        assertThat(taints("a")).isEmpty();
+
+        advanceSeconds(5);
+
+        assertThat(get(ApiKind.NODE, "a").status().findValuesAsText("reason"))
+                .startsWith("NodeStatusUnknown", "NodeStatusNeverUpdated");
+        assertThat(taints("a")).containsExactly("unreachable:NoSchedule", "unreachable:NoExecute");
+        assertThat(taints("b")).isEmpty();
+        assertThat(get(ApiKind.POD, "p").asPod().isReady()).isFalse();
+        assertThat(events("p")).containsExactly("NodeNotReady: Node is not ready");
+        assertThat(events("a"))
+                .containsExactly(
+                        "RegisteredNode: Node a event: Registered Node a in Controller",
+                        "NodeNotReady: Node a status is now: NodeNotReady");
+    }
+
+    @Test
+    void aNodeThatPostsItsStatusAgainLosesItsTaints() {
+        advanceWithHeartbeats(60, "b");
+
+        post("a", "Ready", "True");
+
+        assertThat(get(ApiKind.NODE, "a").asNode().ready().isTrue()).isTrue();
+        assertThat(taints("a")).isEmpty();
+    }
+
+    @Test
+    void aRestartGivesEachNodeTheWholeGracePeriod() {
+        context.close();
+        advanceSeconds(3600);
+
+        run(each -> NodeLifecycleController.register(each, /* simulated= */ true));
+        advanceSeconds(50);
+
+        assertThat(list(ApiKind.NODE)).allMatch(node -> node.asNode().ready().isTrue());
+    }
+
+    @Test
+    void clusterTimeDoesNotCountAgainstAHeartbeat() {
+        clock.skip(Duration.ofDays(1));
+        advanceSeconds(10);
+
+        assertThat(list(ApiKind.NODE)).allMatch(node -> node.asNode().ready().isTrue());
+    }
+
+    @Test
+    void theGracePeriodOfASimulatedNodeThatIsToldToBeSilentRunsInClusterTime() {
+        String silent = "metadata: {annotations: {simulation.leme.io/state: silent}}";
+        patch(ApiKind.NODE, "a", "metadata: {labels: {simulation.leme.io/node: 'true'}}");
+        patch(ApiKind.NODE, "a", silent);
+        patch(ApiKind.NODE, "b", silent);
+        clock.skip(Duration.ofSeconds(49));
+        settle();
+        assertThat(list(ApiKind.NODE)).allMatch(node -> node.asNode().ready().isTrue());
+
+        clock.skip(Duration.ofSeconds(1));
+        settle();
+
+        assertThat(list(ApiKind.NODE))
+                .extracting(node -> node.asNode().ready().json().path("status").asText())
+                .containsExactly("Unknown", "True");
+    }
+
+    @Test
+    void taintsFollowTheConditionsAtOnceAndThoseOfOthersStay() {
+        setTaints("a", "{key: own, effect: NoSchedule}");
+        patch(ApiKind.NODE, "a", "spec: {unschedulable: true}");
+        post("a", "DiskPressure", "True");
+        post("a", "Ready", "False");
+        assertThat(taints("a"))
+                .containsExactly(
+                        "own:NoSchedule",
+                        "unschedulable:NoSchedule",
+                        "disk-pressure:NoSchedule",
+                        "not-ready:NoSchedule",
+                        "not-ready:NoExecute");
+
+        patch(ApiKind.NODE, "a", "spec: {unschedulable: false}");
+        post("a", "DiskPressure", "False");
+        post("a", "Ready", "True");
+        assertThat(taints("a")).containsExactly("own:NoSchedule");
+    }
+
+    @Test
+    void noNodeEvictsWhileAllAreDown() {
+        post("a", "Ready", "False");
+        post("b", "Ready", "False");
+        assertThat(taints("a")).containsExactly("not-ready:NoSchedule");
+        assertThat(taints("b")).containsExactly("not-ready:NoSchedule");
+
+        post("b", "Ready", "True");
+        assertThat(taints("a")).contains("not-ready:NoExecute");
+    }
+
+    @Test
+    void aRefusedTaintIsRetried() {
+        intercept(_ -> {
+            throw ApiErrors.serviceUnavailable("down");
+        });
+        post("a", "MemoryPressure", "True");
+        assertThat(taints("a")).isEmpty();
+
+        intercept(_ -> {});
+        advanceSeconds(1);
+        assertThat(taints("a")).containsExactly("memory-pressure:NoSchedule");
+    }
+
+    @Test
+    void theBetaLabelsCopyTheStableOnes() {
+        patch(ApiKind.NODE, "a", "metadata: {labels: {kubernetes.io/arch: arm64}}");
+
+        assertThat(get(ApiKind.NODE, "a").label("beta.kubernetes.io/arch")).isEqualTo("arm64");
+    }
+
+    @Test
+    void realNodesEvictOneAtATimeAndNotWhileMostAreDown() {
+        restartForRealNodes();
+        List.of("c", "d").forEach(this::createNode);
+        create(ApiKind.LEASE, "metadata: {namespace: kube-node-lease, name: d}");
+
+        post("a", "Ready", "False");
+        post("b", "Ready", "False");
+        advanceSeconds(9);
+        assertThat(taints("a")).contains("not-ready:NoExecute");
+        assertThat(taints("b")).containsExactly("not-ready:NoSchedule");
+        advanceSeconds(1);
+        assertThat(taints("b")).contains("not-ready:NoExecute");
+
+        post("c", "Ready", "False");
+        advanceWithHeartbeats(120, "d");
+        assertThat(taints("c")).containsExactly("unreachable:NoSchedule");
+        post("a", "Ready", "True");
+        advanceSeconds(10);
+        assertThat(taints("c")).contains("unreachable:NoExecute");
+    }
+
+    @Test
+    void thePodsOfARealNodeThatIsNotReadyAreMarkedOnce() {
+        restartForRealNodes();
+        createPod("p", "nodeName: a");
+        setReady("p", true);
+
+        post("a", "Ready", "False");
+        assertThat(get(ApiKind.POD, "p").asPod().isReady()).isFalse();
+
+        setReady("p", true);
+        post("a", "DiskPressure", "True");
+        assertThat(get(ApiKind.POD, "p").asPod().isReady()).isTrue();
+    }
+
+    @Test
+    void noAnnotationSilencesARealNode() {
+        restartForRealNodes();
+        patch(ApiKind.NODE, "a", "metadata: {labels: {simulation.leme.io/node: 'true'}}");
+        patch(ApiKind.NODE, "a", "metadata: {annotations: {simulation.leme.io/state: silent}}");
+
+        advanceWithHeartbeats(60, "a");
+
+        assertThat(taints("a")).isEmpty();
+    }
+
+    private void restartForRealNodes() {
+        context.close();
+        run(each -> NodeLifecycleController.register(each, /* simulated= */ false));
+    }
+
+    private void advanceWithHeartbeats(int seconds, String node) {
+        for (int passed = 0; passed < seconds; passed += 10) {
+            advanceSeconds(10);
+            String now = KubernetesTime.microseconds(clock.instant());
+            patch(ApiKind.LEASE, "kube-node-lease/" + node, "spec: {renewTime: '" + now + "'}");
+        }
+    }
+
+    private List<String> taints(String node) {
+        return Taint.ofNode(get(ApiKind.NODE, node)).stream()
+                .map(taint -> taint.key().replace("node.kubernetes.io/", "") + ":" + taint.effect())
+                .toList();
+    }
+}

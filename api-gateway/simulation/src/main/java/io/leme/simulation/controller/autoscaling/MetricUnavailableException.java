@@ -1,8 +1,0 @@
-package io.leme.simulation.controller.autoscaling;
-
-/// A metric can't be computed now. The message is that of Kubernetes.
-final class MetricUnavailableException extends Exception {
-    MetricUnavailableException(String message) {
-        super(message, null, false, false);
-    }
-}

@@ -1,5 +1,0 @@
-/// Sets the speed of cluster time, and keeps it from going back at a restart.
-@NullMarked
-package io.leme.simulation.controller.time;
-
-import org.jspecify.annotations.NullMarked;
