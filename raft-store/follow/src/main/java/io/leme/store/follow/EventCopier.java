@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -35,9 +34,7 @@ final class EventCopier {
     private final LeaderLoop loop;
     private final KeyComparison comparison;
     private final MetadataPoller metadata;
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(
-                    Thread.ofPlatform().daemon().name("follow-session").factory());
+    private final ExecutorService threads;
     private volatile boolean hashing;
     private volatile long activeNanos;
 
@@ -51,6 +48,7 @@ final class EventCopier {
         this.source = source;
         this.responses = watch.responses;
         this.session = session;
+        this.threads = replica.newThreads("follow-session");
         this.loop = loop;
         this.comparison = new KeyComparison(replica, source);
         this.metadata = new MetadataPoller(replica, source, session);
@@ -171,7 +169,7 @@ final class EventCopier {
 
     private void compareRegularly() {
         while (!threads.isShutdown()) {
-            Waits.pause(loop.untilComparison());
+            replica.pause(loop.untilComparison());
             if (replica.entries.until(
                     () ->
                             !responses.hasSpilled()

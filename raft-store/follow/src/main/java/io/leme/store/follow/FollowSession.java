@@ -80,7 +80,7 @@ final class FollowSession {
 
     /// Discards the old copy only when the new snapshot is on this disk.
     private void importSnapshot(FollowState from, FollowState.Source origin) throws IOException {
-        SourceCheck.requireOneCluster(replica.parts.settings(), replica.settings);
+        SourceCheck.requireOneCluster(replica.parts.settings(), replica.settings, replica::connect);
         loop.importing();
         // The watch comes first, so that no compaction can fall between it and the snapshot.
         try (var watch = watch(0)) {
@@ -142,6 +142,6 @@ final class FollowSession {
     }
 
     private SourceWatch watch(long from) throws IOException {
-        return new SourceWatch(source, from, loop.needsFragments(), replica.directory());
+        return new SourceWatch(replica, source, from, loop.needsFragments());
     }
 }

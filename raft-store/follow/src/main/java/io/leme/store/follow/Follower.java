@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -44,8 +43,7 @@ public final class Follower implements AutoCloseable {
 
     private final FollowerParts parts;
     private final Replica replica;
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("follow").factory());
+    private final ExecutorService threads;
     private final Semaphore promoteCalls = new Semaphore(MAX_PROMOTE_CALLS);
     private final LeaderLoop loop;
     private final SourceMonitor monitor;
@@ -55,6 +53,7 @@ public final class Follower implements AutoCloseable {
     public Follower(FollowerParts parts, FollowSettings settings) {
         this.parts = parts;
         this.replica = new Replica(parts, settings);
+        this.threads = replica.newThreads("follow");
         this.loop = new LeaderLoop(replica);
         this.monitor = new SourceMonitor(replica, threads);
         this.router = new CallRouter(replica, monitor);
@@ -70,7 +69,8 @@ public final class Follower implements AutoCloseable {
             FollowState state = replica.state();
             if (state.isFollower()
                     && !replica.hasSameEndpoints()
-                    && SourceCheck.requireOneCluster(parts.settings(), replica.settings)
+                    && SourceCheck.requireOneCluster(
+                                    parts.settings(), replica.settings, replica::connect)
                             != state.source().clusterId()) {
                 throw SourceCheck.otherSource(state);
             }

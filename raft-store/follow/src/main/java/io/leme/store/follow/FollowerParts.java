@@ -27,4 +27,6 @@ public record FollowerParts(
         Supplier<List<Long>> members,
         LongConsumer quota,
         Ticker ticker,
-        RandomGenerator random) {}
+        RandomGenerator random,
+        FollowThreads threads,
+        SourceNetwork network) {}

@@ -150,7 +150,7 @@ record KeyComparison(Replica replica, SourceMember source) {
                     throw refused;
                 }
                 // The source may just have compacted this member's revision.
-                Waits.pause(Duration.ofSeconds(1));
+                replica.pause(Duration.ofSeconds(1));
             }
         }
         return replica.revision();

@@ -89,7 +89,7 @@ final class LeaderLoop implements Runnable {
     private boolean runSession(URI endpoint) {
         long revision = replica.revision();
         int imports = failedImports;
-        try (var source = new SourceMember(replica.settings, endpoint)) {
+        try (var source = replica.connect(endpoint)) {
             FollowState state = replica.state();
             if (state.isCurrentCopy()
                     && replica.parts.state().alarms().stream()

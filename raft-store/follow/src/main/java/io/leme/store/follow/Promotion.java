@@ -72,7 +72,7 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         }
         Switchover.requireNoOtherAlarm(source.alarms(), state.fence().next());
         // A connection of its own, because the monitor gives up one on which a hash blocks reads.
-        try (var hashed = new SourceMember(replica.settings, source.endpoint())) {
+        try (var hashed = replica.connect(source.endpoint())) {
             new KeyComparison(replica, hashed).compareHashes(0);
             var members =
                     hashed.read(
@@ -118,7 +118,7 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         }
         List<String> problems = new ArrayList<>();
         for (URI endpoint : replica.settings.endpoints()) {
-            try (var source = new SourceMember(replica.settings, endpoint)) {
+            try (var source = replica.connect(endpoint)) {
                 source.remove(state.fence());
                 return;
             } catch (StatusRuntimeException failure) {
@@ -185,7 +185,7 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
 
     private void requireLostSource() {
         for (URI endpoint : replica.settings.endpoints()) {
-            try (var source = new SourceMember(replica.settings, endpoint)) {
+            try (var source = replica.connect(endpoint)) {
                 source.header();
             } catch (StatusRuntimeException failure) {
                 if (SourceMember.isTransient(failure)

@@ -10,6 +10,7 @@ import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -17,8 +18,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -33,13 +34,13 @@ final class Replica {
     final FollowSettings settings;
 
     /// Signalled after each entry.
-    final Waits entries = new Waits();
+    final Waits entries;
 
     /// Signalled when the [FollowState], the leader or the connection to the source has changed.
-    final Waits changes = new Waits();
+    final Waits changes;
 
     /// By revision, so that an entry wakes only the calls that it answers. Guarded by this.
-    private final NavigableMap<Long, CountDownLatch> awaited = new TreeMap<>();
+    private final NavigableMap<Long, Waits> awaited = new TreeMap<>();
 
     private volatile Applied applied = new Applied(FollowState.NONE, 0);
 
@@ -49,6 +50,8 @@ final class Replica {
     Replica(FollowerParts parts, FollowSettings settings) {
         this.parts = parts;
         this.settings = settings;
+        this.entries = newWaits();
+        this.changes = newWaits();
     }
 
     synchronized void refresh() {
@@ -56,9 +59,8 @@ final class Replica {
         try (ReadView view = parts.state().open()) {
             applied = new Applied(parts.state().follow().state(), view.revision());
         }
-        Map<Long, CountDownLatch> due =
-                hasEnded(before) ? awaited : awaited.headMap(revision(), true);
-        due.values().forEach(CountDownLatch::countDown);
+        Map<Long, Waits> due = hasEnded(before) ? awaited : awaited.headMap(revision(), true);
+        due.values().forEach(Waits::signal);
         due.clear();
         entries.signal();
         if (!before.equals(state())) {
@@ -88,12 +90,7 @@ final class Replica {
     ///
     /// @return false after the timeout, or if that history has ended
     boolean awaitRevision(FollowState since, long revision, Duration timeout) {
-        CountDownLatch arrival = arrival(since, revision);
-        try {
-            var _ = arrival.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
-            throw Waits.stopped();
-        }
+        arrival(since, revision).until(() -> revision() >= revision || hasEnded(since), timeout);
         Applied now = applied;
         if (now.revision < revision && !now.state.isFollower()) {
             // The former source may have become a follower, and passed a call back to this cluster.
@@ -102,15 +99,15 @@ final class Replica {
         return now.revision >= revision && now.state.generation() == since.generation();
     }
 
-    private synchronized CountDownLatch arrival(FollowState since, long revision) {
+    private synchronized Waits arrival(FollowState since, long revision) {
         if (revision() >= revision || hasEnded(since)) {
-            return new CountDownLatch(0);
+            return newWaits();
         }
         if (awaited.size() > MAX_AWAITED) {
             // Its callers have timed out long ago.
-            awaited.pollFirstEntry().getValue().countDown();
+            awaited.pollFirstEntry();
         }
-        return awaited.computeIfAbsent(revision, _ -> new CountDownLatch(1));
+        return awaited.computeIfAbsent(revision, _ -> newWaits());
     }
 
     private boolean hasEnded(FollowState since) {
@@ -158,9 +155,10 @@ final class Replica {
 
     /// The log does part of its work on the caller's thread, where an interrupt would count as a
     /// failure of the log. The threads of a session are interrupted at its end.
-    private static <T> CompletableFuture<T> uninterrupted(Supplier<CompletableFuture<T>> call) {
+    private <T> CompletableFuture<T> uninterrupted(Supplier<CompletableFuture<T>> call) {
         return CompletableFuture.completedFuture(call)
-                .thenComposeAsync(Supplier::get, Thread::startVirtualThread);
+                .thenComposeAsync(
+                        Supplier::get, task -> parts.threads().virtual().newThread(task).start());
     }
 
     /// Whether another cluster has begun to take over from this one.
@@ -176,6 +174,32 @@ final class Replica {
     /// For temporary files.
     Path directory() {
         return parts.settings().member().dataDirectory().resolve("follow");
+    }
+
+    SourceMember connect(URI endpoint) {
+        return new SourceMember(parts.network(), newWaits(), endpoint);
+    }
+
+    Waits newWaits() {
+        return new Waits(parts.threads(), parts.ticker());
+    }
+
+    void pause(Duration time) {
+        newWaits().until(() -> false, time);
+    }
+
+    boolean endsWithin(CompletableFuture<?> future, Duration timeout) {
+        Waits end = newWaits();
+        var _ = future.whenComplete((_, _) -> end.signal());
+        return end.until(future::isDone, timeout);
+    }
+
+    ExecutorService newThreads(String name) {
+        return Executors.newThreadPerTaskExecutor(parts.threads().platform(name));
+    }
+
+    ExecutorService newVirtualThreads() {
+        return Executors.newThreadPerTaskExecutor(parts.threads().virtual());
     }
 
     long nanos() {

@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.leme.store.apply.Applier;
 import io.leme.store.auth.AuthState;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Ticker;
 import io.leme.store.command.FollowState;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.config.InvalidSettingsException;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Checks that a cluster can be followed, before anything is copied from it.
@@ -49,7 +51,11 @@ public final class SourceCheck {
                 throw otherData(directory);
             }
             if (!store.existing()) {
-                requireOneCluster(store, follow);
+                var pauses = new Waits(FollowThreads.SYSTEM, Ticker.SYSTEM);
+                requireOneCluster(
+                        store,
+                        follow,
+                        url -> new SourceMember(SourceNetwork.of(follow), pauses, url));
             }
         } catch (FollowException refused) {
             throw new InvalidSettingsException("--follow: " + refused.getMessage());
@@ -71,11 +77,12 @@ public final class SourceCheck {
     }
 
     /// Returns the id of the source, of which at least one member has to respond.
-    static long requireOneCluster(StoreSettings store, FollowSettings follow) {
+    static long requireOneCluster(
+            StoreSettings store, FollowSettings follow, Function<URI, SourceMember> connect) {
         Set<Long> ids = new HashSet<>();
         List<String> problems = new ArrayList<>();
         for (URI endpoint : follow.endpoints()) {
-            try (var source = new SourceMember(follow, endpoint)) {
+            try (var source = connect.apply(endpoint)) {
                 ids.add(require(source, store).getClusterId());
             } catch (StatusRuntimeException failure) {
                 problems.add(endpoint + ": " + FollowException.describe(failure));

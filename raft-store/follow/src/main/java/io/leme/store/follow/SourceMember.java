@@ -9,10 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Fence;
-import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
-import io.leme.store.rpc.MemberConnection;
-import io.leme.store.rpc.SnapshotDownload;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatusRequest;
@@ -32,6 +29,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /// Blocking calls to one member of the source, which fail with [StatusRuntimeException].
@@ -49,20 +47,19 @@ final class SourceMember implements AutoCloseable {
             RangeRequest.newBuilder().setKey(ALL_KEYS).setCountOnly(true).build();
 
     private final URI endpoint;
-    private final MemberConnection connection;
+    private final SourceNetwork network;
+    private final Waits pauses;
+    private final SourceNetwork.Connection connection;
     private final AtomicLong logins = new AtomicLong();
+    private final ReentrantLock loginLock = new ReentrantLock();
 
     /// Connects with the first call.
-    SourceMember(FollowSettings settings, URI endpoint) {
+    SourceMember(SourceNetwork network, Waits pauses, URI endpoint) {
+        this.network = network;
+        this.pauses = pauses;
         this.endpoint = endpoint;
         try {
-            connection =
-                    new MemberConnection(
-                            new SnapshotDownload.Member(
-                                    endpoint,
-                                    settings.authority(),
-                                    settings.certificate(),
-                                    settings.login()));
+            connection = network.connect(endpoint);
         } catch (IOException unusable) {
             throw new FollowException(String.valueOf(unusable.getMessage()));
         }
@@ -97,15 +94,20 @@ final class SourceMember implements AutoCloseable {
     private <Q, A> A send(MethodDescriptor<Q, A> method, Q request, Duration timeout) {
         CallOptions options =
                 CallOptions.DEFAULT
-                        .withDeadlineAfter(timeout)
+                        .withDeadline(network.deadlineAfter(timeout))
                         .withMaxInboundMessageSize(MAX_RESPONSE_BYTES);
         return ClientCalls.blockingUnaryCall(channel(), method, options, request);
     }
 
-    private synchronized void logIn(long outdated) {
-        if (logins.get() == outdated) {
-            connection.logIn();
-            logins.incrementAndGet();
+    private void logIn(long outdated) {
+        loginLock.lock();
+        try {
+            if (logins.get() == outdated) {
+                connection.logIn();
+                logins.incrementAndGet();
+            }
+        } finally {
+            loginLock.unlock();
         }
     }
 
@@ -118,7 +120,7 @@ final class SourceMember implements AutoCloseable {
                 if (attempt == READ_ATTEMPTS || !isTransient(failure) || !isResponse(failure)) {
                     throw failure;
                 }
-                Waits.pause(RETRY_PAUSE);
+                pauses.until(() -> false, RETRY_PAUSE);
             }
         }
     }

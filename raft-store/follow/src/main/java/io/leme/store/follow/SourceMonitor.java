@@ -89,13 +89,13 @@ final class SourceMonitor implements Runnable {
         }
         beginMeasurement();
         try {
-            watchOver(new SourceMember(replica.settings, endpoint));
+            watchOver(replica.connect(endpoint));
         } catch (StatusRuntimeException | FollowException | StoreErrorException failure) {
             LOG.debug("{}: {}", endpoint, FollowException.describe(failure));
             if (failure instanceof StatusRuntimeException refused
                     && !SourceMember.isTransient(refused)) {
                 // Checking a wrong password is costly for the source.
-                Waits.pause(Replica.TIMEOUT);
+                replica.pause(Replica.TIMEOUT);
             }
         }
         awaited = 0;
@@ -173,7 +173,7 @@ final class SourceMonitor implements Runnable {
                 CompletableFuture.runAsync(
                         () -> {
                             try (source) {
-                                Waits.pause(Replica.TIMEOUT);
+                                replica.pause(Replica.TIMEOUT);
                             }
                         },
                         threads);

@@ -60,7 +60,7 @@ final class SourceSnapshot implements AutoCloseable {
             var download = new Download(out);
             ClientCalls.asyncServerStreamingCall(
                     call, SnapshotRequest.getDefaultInstance(), download);
-            while (!Waits.endsWithin(download.done, Duration.ofSeconds(1))) {
+            while (!replica.endsWithin(download.done, Duration.ofSeconds(1))) {
                 if (replica.nanos() - download.deadlineNanos > 0) {
                     throw Status.DEADLINE_EXCEEDED.asRuntimeException();
                 }

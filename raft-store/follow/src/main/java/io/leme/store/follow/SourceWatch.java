@@ -11,7 +11,6 @@ import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
 /// The one watch over all keys of the source.
@@ -28,10 +27,10 @@ final class SourceWatch implements AutoCloseable {
     /// @param from 0 for the next revision
     /// @param fragments whether the source may split a revision. etcd's time for that is quadratic
     ///   in the number of events, so it is asked to only after a response was too large.
-    SourceWatch(SourceMember source, long from, boolean fragments, Path directory)
+    SourceWatch(Replica replica, SourceMember source, long from, boolean fragments)
             throws IOException {
         StoreBudget budget = StoreBudget.ofHeap();
-        responses = new SpillQueue(directory.resolve("events"), budget.memTableBytes());
+        responses = new SpillQueue(replica.directory().resolve("events"), budget.memTableBytes());
         int maxBytes = (int) (fragments ? budget.logQueueBytes() : budget.rangeBytes());
         call =
                 source.channel()
@@ -51,7 +50,7 @@ final class SourceWatch implements AutoCloseable {
         call.sendMessage(WatchRequest.newBuilder().setCreateRequest(create).build());
         call.request(1);
         try {
-            if (!Waits.endsWithin(created, SourceMember.TIMEOUT)) {
+            if (!replica.endsWithin(created, SourceMember.TIMEOUT)) {
                 throw Status.DEADLINE_EXCEEDED.asRuntimeException();
             }
             Waits.result(created);

@@ -8,7 +8,9 @@ import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /// Queues the responses of the watch: in memory while they are few, and otherwise in a file. So the
@@ -21,6 +23,7 @@ final class SpillQueue implements AutoCloseable {
     private final long maxMemoryBytes;
     private final Queue<WatchResponse> memory = new ArrayDeque<>();
     private final RandomAccessFile file;
+    private final Semaphore arrivals = new Semaphore(0);
     private long memoryBytes;
     private long readOffset;
     private volatile long writeOffset;
@@ -42,7 +45,7 @@ final class SpillQueue implements AutoCloseable {
         } else {
             spill(response.toByteArray());
         }
-        notifyAll();
+        arrivals.release();
     }
 
     private void spill(byte[] bytes) {
@@ -66,7 +69,7 @@ final class SpillQueue implements AutoCloseable {
     synchronized void end(RuntimeException cause) {
         if (failure == null) {
             failure = cause;
-            notifyAll();
+            arrivals.release();
         }
     }
 
@@ -78,16 +81,21 @@ final class SpillQueue implements AutoCloseable {
         return memory.isEmpty() && writeOffset == 0;
     }
 
-    synchronized WatchResponse take() throws IOException {
-        while (isEmpty()) {
-            if (failure != null) {
-                throw failure;
-            }
+    WatchResponse take() throws IOException {
+        if (!arrivals.tryAcquire()) {
             try {
-                wait();
+                arrivals.acquire();
             } catch (InterruptedException _) {
                 throw Waits.stopped();
             }
+        }
+        return next();
+    }
+
+    private synchronized WatchResponse next() throws IOException {
+        if (isEmpty()) {
+            arrivals.release();
+            throw Objects.requireNonNull(failure);
         }
         if (!memory.isEmpty()) {
             memoryBytes -= memory.element().getSerializedSize();

@@ -70,7 +70,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
         metadata.copyUsers(Waits.result(users));
         String outcome =
                 hashes.filter(it ->
-                                Waits.endsWithin(it, HASH_WAIT.minus(replica.since(hashedNanos))))
+                                replica.endsWithin(it, HASH_WAIT.minus(replica.since(hashedNanos))))
                         .map(it -> "the hashes are equal at revision " + Waits.result(it))
                         .orElse("the keys were compared for the plan, and each event since");
         return attempt.withSource(

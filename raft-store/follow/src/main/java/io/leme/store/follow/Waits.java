@@ -1,50 +1,69 @@
 package io.leme.store.follow;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /// Lets threads wait for a condition that others change. All waits here throw [StoreErrorException]
 /// STOPPED when their thread is interrupted.
 final class Waits {
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
+    private final FollowThreads threads;
+    private final Ticker ticker;
+    private final Set<Thread> waiting = new LinkedHashSet<>();
+
+    Waits(FollowThreads threads, Ticker ticker) {
+        this.threads = threads;
+        this.ticker = ticker;
+    }
 
     /// Makes the waiting threads check their conditions again.
-    void signal() {
-        lock.lock();
-        try {
-            changed.signalAll();
-        } finally {
-            lock.unlock();
-        }
+    synchronized void signal() {
+        waiting.forEach(LockSupport::unpark);
+        waiting.clear();
     }
 
     /// @return whether the condition holds
     boolean until(BooleanSupplier condition, Duration timeout) {
-        lock.lock();
+        long startNanos = ticker.nanos();
         try {
-            for (long left = timeout.toNanos();
-                    !condition.getAsBoolean();
-                    left = changed.awaitNanos(left)) {
+            for (enter(); !condition.getAsBoolean(); enter()) {
+                long left = timeout.toNanos() - (ticker.nanos() - startNanos);
                 if (left <= 0) {
                     return false;
                 }
+                // A lock in the condition may have used up the permit of a signal.
+                if (isWaiting()) {
+                    threads.parkNanos(left);
+                }
+                if (Thread.currentThread().isInterrupted()) {
+                    throw stopped();
+                }
             }
             return true;
-        } catch (InterruptedException _) {
-            throw stopped();
         } finally {
-            lock.unlock();
+            leave();
         }
+    }
+
+    private synchronized void enter() {
+        waiting.add(Thread.currentThread());
+    }
+
+    private synchronized boolean isWaiting() {
+        return waiting.contains(Thread.currentThread());
+    }
+
+    private synchronized void leave() {
+        waiting.remove(Thread.currentThread());
     }
 
     static void acquire(Semaphore permits) {
@@ -58,7 +77,7 @@ final class Waits {
     }
 
     static void pause(Duration time) {
-        new Waits().until(() -> false, time);
+        new Waits(FollowThreads.SYSTEM, Ticker.SYSTEM).until(() -> false, time);
     }
 
     /// Throws what the future has failed with.
@@ -72,12 +91,6 @@ final class Waits {
                     ? cause
                     : new IllegalStateException(failed);
         }
-    }
-
-    static boolean endsWithin(CompletableFuture<?> future, Duration timeout) {
-        return result(
-                future.handle((_, _) -> true)
-                        .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS));
     }
 
     static StoreErrorException stopped() {

@@ -2,12 +2,15 @@ package io.leme.store.server;
 
 import io.leme.store.apply.Applier;
 import io.leme.store.base.Ticker;
+import io.leme.store.config.FollowSettings;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Proposer;
+import io.leme.store.follow.FollowThreads;
 import io.leme.store.follow.Follower;
 import io.leme.store.follow.FollowerParts;
+import io.leme.store.follow.SourceNetwork;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.telemetry.Metrics;
@@ -39,10 +42,10 @@ public final class MemberFollowing implements AutoCloseable {
         this.follower =
                 settings.member()
                         .follow()
-                        .map(follow -> new Follower(parts(proposer, random), follow));
+                        .map(follow -> new Follower(parts(follow, proposer, random), follow));
     }
 
-    private FollowerParts parts(Proposer proposer, RandomGenerator random) {
+    private FollowerParts parts(FollowSettings follow, Proposer proposer, RandomGenerator random) {
         return new FollowerParts(
                 settings,
                 state,
@@ -57,7 +60,9 @@ public final class MemberFollowing implements AutoCloseable {
                                 .quota()
                                 .require(bytes),
                 Ticker.SYSTEM,
-                random);
+                random,
+                FollowThreads.SYSTEM,
+                SourceNetwork.of(follow));
     }
 
     public Optional<Follower> follower() {
