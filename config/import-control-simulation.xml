@@ -23,6 +23,7 @@
   <allow pkg="io.leme.simulation" local-only="true"/>
 
   <subpackage name="node">
+    <allow pkg="io.leme.controllers.nodelifecycle"/>
     <allow pkg="io.leme.controllers.scheduler"/>
     <allow pkg="io.leme.simulation.node"/>
   </subpackage>

@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -76,18 +77,25 @@ public abstract class ClusterFixture {
     private static final User ADMIN = User.authenticated("admin", "", List.of(User.MASTERS));
 
     private volatile Instant wallTime = START;
+    private volatile Duration clockError = Duration.ZERO;
     private volatile Consumer<ApiRequest> interceptor = _ -> {};
     private final List<ControllerContext> components = new ArrayList<>();
     private final List<Resource> added = new ArrayList<>();
     private final HeapKeySpace keys = new HeapKeySpace();
+    private final Map<String, String> keyPrefixes = new ConcurrentHashMap<>();
 
-    protected final ClusterClock clock = new ClusterClock(() -> wallTime);
+    protected final ClusterClock clock =
+            new ClusterClock(
+                    () -> wallTime.plus(clockError), () -> START.until(wallTime).toNanos());
 
     private final ResourceCatalog stored =
             BuiltInKinds.serve(
                             new ResourceDependencies(
                                     SCHEMAS, new AdmissionChain(List.of()), clock, new Random(7)),
-                            type -> new KeyObjectStore(keys, type, System::nanoTime),
+                            type -> {
+                                keyPrefixes.put(type.kind().kind(), type.keyPrefix());
+                                return new KeyObjectStore(keys, type, System::nanoTime);
+                            },
                             ServiceNetwork.STANDARD,
                             Map.of())
                     .catalog();
@@ -162,7 +170,7 @@ public abstract class ClusterFixture {
         } while (!clock.isIdle() || !clock.untilNextTimer(SETTLE_BOUND).isPositive());
     }
 
-    /// Moves wall time and cluster time ahead, from timer to timer.
+    /// Moves all clocks ahead, from timer to timer.
     protected void advance(Duration time) {
         Instant end = wallTime.plus(time);
         settle();
@@ -170,6 +178,13 @@ public abstract class ClusterFixture {
             wallTime = wallTime.plus(clock.untilNextTimer(Duration.between(wallTime, end)));
             settle();
         }
+    }
+
+    /// Sets the time of day ahead or back. No monotonic time passes.
+    protected void stepTimeOfDay(Duration step) {
+        Duration before = clockError;
+        clockError = before.plus(step);
+        settle();
     }
 
     protected void advanceSeconds(long seconds) {
@@ -207,6 +222,22 @@ public abstract class ClusterFixture {
     /// Deletes an object. No garbage collector runs, and a pod on a node only becomes terminating.
     protected void delete(ApiKind kind, String name) {
         admin.delete(get(kind, name));
+        settle();
+    }
+
+    /// Overwrites the stored value of an object with one that can't be decoded.
+    ///
+    /// @return writes the value back
+    protected Runnable damage(ApiKind kind, String name) {
+        String key = keyPrefixes.get(kind.kind()) + key(kind, name).path();
+        byte[] value = keys.read(key).first().orElseThrow().value().clone();
+        overwrite(key, new byte[] {1, 2, 3});
+        return () -> overwrite(key, value);
+    }
+
+    private void overwrite(String key, byte[] value) {
+        keys.put(key, value, keys.read(key).first().orElseThrow().modRevision());
+        new ControllerContext(shared, "test").listAgain();
         settle();
     }
 

@@ -9,16 +9,22 @@ import io.leme.controllers.config.JoinCredentials;
 import io.leme.controllers.config.WorkerSettings;
 import io.leme.controllers.daemonset.DaemonSetController;
 import io.leme.controllers.deployment.DeploymentController;
-import io.leme.controllers.device.ResourceClaimControllers;
+import io.leme.controllers.device.DeviceTaintEvictionController;
+import io.leme.controllers.device.ResourceClaimController;
 import io.leme.controllers.disruption.DisruptionController;
 import io.leme.controllers.election.LeaderElector;
 import io.leme.controllers.election.Standby;
-import io.leme.controllers.endpoint.EndpointControllers;
+import io.leme.controllers.endpoint.EndpointMirroringController;
+import io.leme.controllers.endpoint.EndpointSliceController;
+import io.leme.controllers.endpoint.EndpointsController;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informers;
+import io.leme.controllers.informer.WriteRate;
 import io.leme.controllers.job.CronJobController;
 import io.leme.controllers.job.JobController;
-import io.leme.controllers.nodelifecycle.NodeControllers;
+import io.leme.controllers.nodelifecycle.NodeLifecycleController;
+import io.leme.controllers.nodelifecycle.PodGarbageCollector;
+import io.leme.controllers.nodelifecycle.TaintEvictionController;
 import io.leme.controllers.replicaset.ReplicaSetController;
 import io.leme.controllers.scheduler.Scheduler;
 import io.leme.controllers.statefulset.StatefulSetController;
@@ -41,6 +47,7 @@ import io.leme.simulation.network.LoadBalancerController;
 import io.leme.simulation.network.PodServers;
 import io.leme.simulation.network.ServiceProxy;
 import io.leme.simulation.node.PodRanges;
+import io.leme.simulation.node.SimulatedNodeLifecycle;
 import io.leme.simulation.node.SimulatedNodes;
 import io.leme.simulation.node.UsageMetrics;
 import io.leme.simulation.node.volume.SimulatedProvisioner;
@@ -158,10 +165,18 @@ public final class ClusterComponents implements AutoCloseable {
                 term,
                 "kube-controller-manager",
                 context -> {
+                    context.limitWrites(WriteRate.OF_CONTROLLER);
                     addControllers(context, /* simulated= */ false);
                     AttachDetachController.register(context);
                 });
-        Standby.register(term, "kube-scheduler", Scheduler::register);
+        Standby.register(
+                term,
+                "kube-scheduler",
+                context -> {
+                    context.limitWrites(WriteRate.OF_SCHEDULER);
+                    Scheduler.register(context);
+                });
+        term.limitWrites(WriteRate.OF_CONTROLLER);
         CertificateControllers.registerIssuers(
                 term, Optional.of(machine.signer()), Optional.of(machine.tokenKeys()));
         PodRanges.register(term, settings.clusterCidr());
@@ -189,12 +204,21 @@ public final class ClusterComponents implements AutoCloseable {
         DaemonSetController.register(context);
         JobController.register(context);
         CronJobController.register(context);
-        EndpointControllers.register(context);
+        EndpointSliceController.register(context);
+        EndpointsController.register(context);
+        EndpointMirroringController.register(context);
         DisruptionController.register(context);
         AutoscalerController.register(context, simulated);
-        NodeControllers.register(context, simulated);
+        if (simulated) {
+            SimulatedNodeLifecycle.register(context);
+        } else {
+            NodeLifecycleController.register(context);
+        }
+        TaintEvictionController.register(context);
+        PodGarbageCollector.register(context);
         VolumeControllers.register(context);
-        ResourceClaimControllers.register(context);
+        ResourceClaimController.register(context);
+        DeviceTaintEvictionController.register(context);
     }
 
     /// Whether no component has work to do now.

@@ -19,13 +19,14 @@ public final class ConvertedObjects {
     /// Converts objects one by one.
     public static List<ApiObject> of(List<ApiObject> stored, UnaryOperator<ApiObject> convert) {
         var converted = new ConvertedObjects();
-        stored.forEach(each -> converted.add(each, convert.apply(each)));
+        stored.forEach(
+                each -> converted.add(each, each.readError() == null ? convert.apply(each) : each));
         return converted.finish();
     }
 
     /// @param served costs nothing if it is the stored object itself
     public void add(ApiObject stored, ApiObject served) {
-        if (served.equals(stored)) {
+        if (served.equals(stored) || stored.readError() != null) {
             objects.add(stored);
         } else {
             objects.add(served.textOnly());

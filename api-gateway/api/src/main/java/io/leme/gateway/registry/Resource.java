@@ -55,6 +55,17 @@ public interface Resource {
         return list(namespace, options);
     }
 
+    /// Lists with a placeholder, which has a [ApiObject#readError], for each value that can't be
+    /// read.
+    default ResourceList listWithPlaceholders(String namespace, ListOptions options) {
+        return list(namespace, options);
+    }
+
+    /// The watch that continues [#listWithPlaceholders].
+    default ObjectWatch watchWithPlaceholders(String namespace, ListOptions options) {
+        return watch(namespace, options);
+    }
+
     /// Opens a watch. Invalid options throw; later failures arrive as a signal.
     default ObjectWatch watch(String namespace, ListOptions options) {
         throw unsupported("watch");

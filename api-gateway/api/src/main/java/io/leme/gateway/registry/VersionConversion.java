@@ -107,7 +107,8 @@ public interface VersionConversion {
         }
 
         private WatchSignal served(WatchSignal signal) {
-            if (!(signal instanceof WatchSignal.Changed(var type, var object, _))) {
+            if (!(signal instanceof WatchSignal.Changed(var type, var object, _))
+                    || object.readError() != null) {
                 return signal;
             }
             try {

@@ -63,7 +63,7 @@ record AccountTokenSecrets(
                         keys -> {
                             self.signingKeyId.set(JsonWebKeys.id(keys.getFirst().getPublicKey()));
                             controller.enqueueAll(
-                                    self.secrets.all().stream()
+                                    Informer.ignoringUnreadable(self.secrets::all).stream()
                                             .filter(AccountTokenSecrets::isToken)
                                             .toList());
                         }));

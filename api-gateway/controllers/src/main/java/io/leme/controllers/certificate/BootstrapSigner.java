@@ -23,7 +23,7 @@ record BootstrapSigner(
                         context.informer(ApiKind.CONFIG_MAP),
                         context.informer(ApiKind.SECRET),
                         context.clientOf("bootstrap-signer"),
-                        context.clock().wallTimers());
+                        context.clock().wallClock());
         Controller controller = context.controller("bootstrap-signer", 1, self::sync);
         Consumer<Change> listener =
                 change -> {
@@ -47,7 +47,7 @@ record BootstrapSigner(
     private void sign(ObjectNode data) {
         String content = data.path(ClusterInfoPublisher.KUBECONFIG).asText();
         data.properties().removeIf(entry -> entry.getKey().startsWith(SIGNATURE_PREFIX));
-        secrets.in(BootstrapToken.NAMESPACE).stream()
+        Informer.ignoringUnreadable(() -> secrets.in(BootstrapToken.NAMESPACE)).stream()
                 .flatMap(secret -> BootstrapToken.of(secret).stream())
                 .filter(token -> token.maySign(wallClock.instant()))
                 .forEach(token -> data.put(SIGNATURE_PREFIX + token.id(), token.sign(content)));

@@ -28,7 +28,7 @@ record CsrSigner(
     static void register(ControllerContext context, IdentityFiles authority) {
         ApiClient client = context.clientOf(Csr.ACCOUNT);
         Informer requests = context.informer(ApiKind.SIGNING_REQUEST);
-        var self = new CsrSigner(requests, client, authority, context.clock().wallTimers());
+        var self = new CsrSigner(requests, client, authority, context.clock().wallClock());
         context.controller("csr-signer", 1, self::sync).watch(requests);
     }
 

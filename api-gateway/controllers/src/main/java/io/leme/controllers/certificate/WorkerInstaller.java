@@ -155,7 +155,7 @@ public final class WorkerInstaller {
         ObjectNode secret = BootstrapToken.newSecret(join);
         ObjectNode labels = secret.withObject("/metadata/labels").put(TOKEN_LABEL, "true");
         annotations(secret).put(PRINTED_BY, machineId);
-        client.list(ApiKind.SECRET, SYSTEM, LabelSelector.ofLabels(labels)).stream()
+        client.listReadable(ApiKind.SECRET, SYSTEM, LabelSelector.ofLabels(labels)).stream()
                 .filter(old -> old.annotation(PRINTED_BY).orElse(machineId).equals(machineId))
                 .forEach(client::delete);
         client.create(ApiKind.SECRET, secret);

@@ -12,9 +12,11 @@ import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +29,7 @@ import java.util.Set;
 public final class DisruptionController {
     static final String NAME = "disruption-controller";
     private static final int WORKERS = 2;
+    private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
     private final ControllerContext context;
     private final ApiClient client;
@@ -110,23 +113,39 @@ public final class DisruptionController {
         completed.forget(key, deleted);
     }
 
+    /// Allows no disruption while a pod or the replicas of a workload can't be read.
     private void updateStatus(KubeObject budget, Set<String> deleted) {
         Instant now = context.now();
-        List<KubeObject> selected =
-                selectorOf(budget)
-                        .map(selector -> pods.select(budget.namespace(), selector))
-                        .orElse(List.of());
-        int expected = expectedPods(budget, selected);
+        List<KubeObject> selected;
+        int expected;
+        try {
+            selected =
+                    selectorOf(budget)
+                            .map(selector -> pods.select(budget.namespace(), selector))
+                            .orElse(List.of());
+            expected = expectedPods(budget, selected);
+        } catch (ApiException failure) {
+            client.updateStatus(
+                    budget, BudgetStatus.failed(budget, failure.status().message(), now));
+            throw failure;
+        }
         boolean inGrace = isInGrace(budget);
-        Instant expiredUntil = inGrace ? Instant.MIN : now;
-        DisruptedPods disrupted = DisruptedPods.of(budget, selected, deleted, expiredUntil);
+
+        DisruptedPods disrupted =
+                DisruptedPods.of(
+                        budget, selected, deleted, pod -> !hasTimedOut(budget, pod) || inGrace);
         ObjectNode status = BudgetStatus.of(budget, selected, expected, disrupted, now);
         if (client.updateStatus(budget, status).resourceVersion() != budget.resourceVersion()) {
             recordEvents(budget, selected, disrupted);
         }
-        if (!inGrace) {
-            disrupted.nextExpiry().ifPresent(at -> controller.enqueueAt(budget.key(), at));
-        }
+    }
+
+    /// Counts from the first sight of an eviction, because another machine's clock may have dated
+    /// it.
+    private boolean hasTimedOut(KubeObject budget, KubeObject pod) {
+        JsonNode granted = budget.status().path("disruptedPods").path(pod.name());
+        MonotonicTime seen = controller.since(budget.key(), List.of(pod.name(), granted));
+        return controller.dueOrRequeue(budget.key(), seen.plus(DELETION_TIMEOUT));
     }
 
     /// Whether the granted evictions have changed so recently that none of them may expire.
@@ -139,8 +158,6 @@ public final class DisruptionController {
         return grace.lasts(budget.key(), granted);
     }
 
-    /// If the replicas of a workload can't be read, this sets `disruptionsAllowed` to zero and
-    /// throws.
     private int expectedPods(KubeObject budget, List<KubeObject> selected) {
         if (!BudgetStatus.needsScale(budget)) {
             return budget.spec().has("minAvailable") ? selected.size() : 0;
@@ -152,8 +169,7 @@ public final class DisruptionController {
                     budget,
                     "CalculateExpectedPodCountFailed",
                     "Failed to calculate the number of expected pods: " + failure.getMessage());
-            client.updateStatus(
-                    budget, BudgetStatus.failed(budget, failure.status().message(), context.now()));
+
             throw failure;
         }
     }
@@ -186,8 +202,8 @@ public final class DisruptionController {
     /// The entries of `disruptedPods` whose pod is gone, until the status of their budget is
     /// written.
     ///
-    /// The pod of a StatefulSet can return under its name before the budget is synced, and within
-    /// the second of its eviction. The objects alone then do not tell it from the evicted pod.
+    /// The pod of a StatefulSet can return under its name before the budget is synced. The objects
+    /// alone then do not tell it from the evicted pod.
     ///
     /// Threads: any.
     static final class CompletedEvictions {

@@ -6,20 +6,22 @@ import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.StatusEdits;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.Condition;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.List;
 
 /// Resets the condition DisruptionTarget of a pod whose announced deletion has not followed, as
 /// when the component that set it has crashed.
 final class StaleDisruptionTargets extends ObjectController {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int WORKERS = 2;
 
     private final DeletionGrace grace;
 
     private StaleDisruptionTargets(ControllerContext context) {
-        super(context, ApiKind.POD, 1, DisruptionController.NAME);
+        super(context, ApiKind.POD, WORKERS, DisruptionController.NAME);
         this.grace = new DeletionGrace(context, controller);
     }
 
@@ -47,10 +49,14 @@ final class StaleDisruptionTargets extends ObjectController {
     @Override
     protected void sync(KubeObject pod) {
         Condition announced = pod.condition(StatusEdits.DISRUPTION_TARGET);
-        Instant staleAt = announced.since().orElse(Instant.EPOCH).plus(TIMEOUT);
+
         if (!awaitsDeletion(pod)) {
             forget(pod.key());
-        } else if (!grace.lasts(pod.key(), announced.json())
+            return;
+        }
+        MonotonicTime staleAt =
+                controller.since(pod.key(), List.of(pod.uid(), announced.json())).plus(TIMEOUT);
+        if (!grace.lasts(pod.key(), announced.json())
                 && controller.dueOrRequeue(pod.key(), staleAt)) {
             ObjectNode reset =
                     StatusEdits.putObservedGeneration(

@@ -6,9 +6,9 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /// Runs a built-in component while nobody holds the leader election lease of its counterpart in
 /// Kubernetes. It never takes that lease itself, because the counterpart would then wait for ever.
 ///
-/// As in client-go, a lease expires by this machine's clock, counted from its last change that was
-/// seen. A lease that exists at the start expires at the latest when its own times say so.
+/// As in client-go, a lease expires by this machine's monotonic clock, counted from its last change
+/// that was seen. A lease that exists at the start expires at the latest when its own times say so.
 public final class Standby {
     private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
     private final NamespacedName leaseName;
@@ -31,7 +31,7 @@ public final class Standby {
     private final ControllerContext context;
     private boolean first = true;
     private long seenVersion;
-    private Instant renewed = Instant.MIN;
+    private MonotonicTime renewed = MonotonicTime.LONG_AGO;
 
     private Standby(ControllerContext context, String name, Consumer<ControllerContext> component) {
 
@@ -76,18 +76,18 @@ public final class Standby {
     }
 
     private Duration timeLeft(KubeObject lease) {
-        Instant now = context.wallTime();
+        MonotonicTime now = context.unscaledMonotonic();
         if (lease.resourceVersion() != seenVersion) {
             seenVersion = lease.resourceVersion();
             renewed =
                     ApiFields.time(lease.spec().path("renewTime"))
-                            .filter(written -> first && written.isBefore(now))
+                            .map(written -> written.until(context.wallTime()))
+                            .filter(age -> first && age.isPositive())
+                            .map(now::minus)
                             .orElse(now);
         }
         long seconds = lease.spec().path("leaseDurationSeconds").asLong(0);
-        return holder(lease).isEmpty()
-                ? Duration.ZERO
-                : Duration.between(now, renewed.plusSeconds(seconds));
+        return holder(lease).isEmpty() ? Duration.ZERO : now.until(renewed).plusSeconds(seconds);
     }
 
     static String holder(KubeObject lease) {

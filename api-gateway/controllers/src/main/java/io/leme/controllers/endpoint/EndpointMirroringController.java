@@ -17,23 +17,28 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Copies the Endpoints of each service without a selector into EndpointSlices.
-final class EndpointMirroringController extends ObjectController {
+public final class EndpointMirroringController extends ObjectController {
     private static final String ACCOUNT = "endpointslicemirroring-controller";
     private static final int MAX_ADDRESSES_PER_SUBSET = 1000;
+    private static final int WORKERS = 2;
     private static final List<String> UNMIRRORED_ANNOTATIONS =
             List.of(SliceWriter.TRIGGER_TIME, "kubectl.kubernetes.io/last-applied-configuration");
 
     private final Informer endpoints;
     private final SliceWriter writer;
 
-    EndpointMirroringController(ControllerContext context) {
-        super(context, ApiKind.SERVICE, 1, ACCOUNT, "endpoint-slice-mirroring-controller");
+    private EndpointMirroringController(ControllerContext context) {
+        super(context, ApiKind.SERVICE, WORKERS, ACCOUNT, "endpoint-slice-mirroring-controller");
         this.endpoints = context.informer(ApiKind.ENDPOINTS);
         this.writer =
                 new SliceWriter(context, client, ACCOUNT + ".k8s.io", MAX_ADDRESSES_PER_SUBSET);
     }
 
-    void watch() {
+    public static void register(ControllerContext context) {
+        new EndpointMirroringController(context).watch();
+    }
+
+    private void watch() {
         controller.watch(objects);
         controller.watch(endpoints);
         writer.listen(context, controller::enqueue);

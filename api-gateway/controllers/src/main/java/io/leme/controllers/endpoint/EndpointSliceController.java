@@ -20,7 +20,7 @@ import java.util.Optional;
 
 /// Lists the backends of each service with a selector in EndpointSlices. The service owns them, so
 /// the garbage collector deletes them with it.
-final class EndpointSliceController {
+public final class EndpointSliceController {
     private static final int MAX_ENDPOINTS_PER_SLICE = 100;
     private static final String ZONE = "topology.kubernetes.io/zone";
 
@@ -30,7 +30,7 @@ final class EndpointSliceController {
     private final SliceWriter writer;
     private final ServiceQueue queue;
 
-    EndpointSliceController(ControllerContext context) {
+    private EndpointSliceController(ControllerContext context) {
         ApiClient client = context.clientOf("endpointslice-controller");
         this.services = context.informer(ApiKind.SERVICE);
         this.nodes = context.informer(ApiKind.NODE);
@@ -44,7 +44,11 @@ final class EndpointSliceController {
         this.queue = new ServiceQueue(context, "endpointslice", this::sync);
     }
 
-    void watch(ControllerContext context) {
+    public static void register(ControllerContext context) {
+        new EndpointSliceController(context).watch(context);
+    }
+
+    private void watch(ControllerContext context) {
         queue.watch(context);
         writer.listen(context, queue::enqueue);
         Informer pods = context.informer(ApiKind.POD);
@@ -63,7 +67,8 @@ final class EndpointSliceController {
     }
 
     private void publish(SelectingService service) {
-        List<KubeObject> backends = queue.backendsOf(service);
+        List<KubeObject> backends =
+                queue.backendsOf(service, writer.slicesOf(service.object().key()));
         List<SliceContent> wanted = new ArrayList<>();
         service.families().forEach(family -> wanted.addAll(contents(service, backends, family)));
         try {
@@ -90,8 +95,13 @@ final class EndpointSliceController {
         Map<List<BackendPort>, List<JsonNode>> byPorts = new LinkedHashMap<>();
         for (KubeObject pod : backends) {
             Optional<String> address = SelectingService.addressOf(pod, family);
-            Optional<KubeObject> node = nodes.get("", pod.asPod().nodeName());
-            if (address.isPresent() && (node.isPresent() || service.publishesNotReady())) {
+            String host = pod.asPod().nodeName();
+            Optional<KubeObject> node = Informer.ignoringUnreadable(() -> nodes.get("", host));
+            boolean hasNode =
+                    node.isPresent()
+                            || (!host.isEmpty()
+                                    && nodes.isUnreadable(new NamespacedName("", host)));
+            if (address.isPresent() && (hasNode || service.publishesNotReady())) {
                 Optional<String> zone = node.map(n -> n.label(ZONE)).filter(z -> !z.isEmpty());
                 byPorts.computeIfAbsent(service.portsOf(pod), _ -> new ArrayList<>())
                         .add(endpoint(service, pod, address.get(), zone));

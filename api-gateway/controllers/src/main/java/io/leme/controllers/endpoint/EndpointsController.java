@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Lists the backends of each service with a selector in the Endpoints of its name, and deletes the
 /// Endpoints of a service that is deleted.
-final class EndpointsController {
+public final class EndpointsController {
     private static final int MAX_ADDRESSES = 1000;
     private static final String OVER_CAPACITY = "endpoints.kubernetes.io/over-capacity";
     private static final String MANAGED_BY = "endpoints.kubernetes.io/managed-by";
@@ -38,7 +38,7 @@ final class EndpointsController {
     /// without a service stay, because their service may be created next.
     private final Set<NamespacedName> deletedServices = ConcurrentHashMap.newKeySet();
 
-    EndpointsController(ControllerContext context) {
+    private EndpointsController(ControllerContext context) {
         this.client = context.clientOf(MANAGER);
         this.events = context.events(client, MANAGER);
         this.services = context.informer(ApiKind.SERVICE);
@@ -46,7 +46,11 @@ final class EndpointsController {
         this.queue = new ServiceQueue(context, "endpoints", this::sync);
     }
 
-    void watch(ControllerContext context) {
+    public static void register(ControllerContext context) {
+        new EndpointsController(context).watch(context);
+    }
+
+    private void watch(ControllerContext context) {
         context.listen(
                 services,
                 change -> {
@@ -115,8 +119,9 @@ final class EndpointsController {
     private List<EndpointSubset> subsetsOf(SelectingService service) {
         String family = service.families().getFirst();
         boolean needsPorts = !service.object().asService().ports().isEmpty();
+        List<KubeObject> published = endpoints.get(service.object().key()).stream().toList();
         List<EndpointSubset> single = new ArrayList<>();
-        for (KubeObject pod : queue.backendsOf(service)) {
+        for (KubeObject pod : queue.backendsOf(service, published)) {
             Optional<String> ip = SelectingService.addressOf(pod, family);
             List<BackendPort> ports = service.portsOf(pod);
             if (ip.isEmpty() || (needsPorts && ports.isEmpty())) {

@@ -1,5 +1,6 @@
 package io.leme.controllers.endpoint;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
@@ -70,10 +71,19 @@ final class ServiceQueue {
         controller.enqueuePaced(service, COST_PER_BACKEND * sizes.getOrDefault(service, 0));
     }
 
-    /// Reads the backends for a sync, sorted by name.
-    List<KubeObject> backendsOf(SelectingService service) {
+    /// Reads the backends for a sync, sorted by name. A pod that can't be read counts in its last
+    /// known state. Without one, it fails the syncs of the services that list it, so that it is not
+    /// withdrawn.
+    ///
+    /// @param published the present Endpoints or slices
+    List<KubeObject> backendsOf(SelectingService service, List<KubeObject> published) {
         KubeObject object = service.object();
-        List<KubeObject> backends = pods.select(object.namespace(), object.podSelector());
+        List<KubeObject> backends =
+                Informer.ignoringUnreadable(
+                        () -> pods.select(object.namespace(), object.podSelector()));
+        if (pods.hasUnreadable()) {
+            published.forEach(this::requireKnownTargets);
+        }
         backends.removeIf(pod -> !SelectingService.isBackend(pod));
         backends.sort(Comparator.comparing(KubeObject::name));
         sizes.put(object.key(), backends.size());
@@ -81,5 +91,16 @@ final class ServiceQueue {
             sizes.remove(object.key());
         }
         return backends;
+    }
+
+    private void requireKnownTargets(KubeObject published) {
+        for (JsonNode target : published.tree().findValues("targetRef")) {
+            String name = target.path("name").asText("");
+            if (Informer.ignoringUnreadable(() -> pods.get(published.namespace(), name))
+                    .isEmpty()) {
+                // Throws unless the pod is gone.
+                var _ = pods.get(published.namespace(), name);
+            }
+        }
     }
 }

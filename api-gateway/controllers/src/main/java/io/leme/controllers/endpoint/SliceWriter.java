@@ -50,9 +50,14 @@ final class SliceWriter {
         return manager.equals(slice.label(MANAGED_BY));
     }
 
-    private List<KubeObject> slicesOf(NamespacedName service) {
-        return slices.indexed(ObjectIndex.SERVICE, service.path()).stream()
+    /// Without those that can't be read. Their endpoints are listed again, which readers of slices
+    /// must expect anyway.
+    List<KubeObject> slicesOf(NamespacedName service) {
+        return Informer.ignoringUnreadable(
+                        () -> slices.indexed(ObjectIndex.SERVICE, service.path()))
+                .stream()
                 .filter(slice -> isManaged(slice) && !slice.isTerminating())
+                .filter(slice -> !slices.isUnreadable(slice.key()))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.leme.controllers.informer;
 
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.workqueue.Backoff;
@@ -12,6 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,6 +41,7 @@ public final class Controller {
     private final Consumer<NamespacedName> sync;
     private final WorkQueue<NamespacedName> queue;
     private final KeyTimers<NamespacedName> timers;
+    private final Map<NamespacedName, FirstSightings> sightings = new ConcurrentHashMap<>();
 
     Controller(String name, int workers, ControllerContext context, Consumer<NamespacedName> sync) {
         this.context = context;
@@ -92,43 +97,83 @@ public final class Controller {
 
     /// Enqueues a key whose sync reads many pods. For a large number, changes are collected for a
     /// time that grows with it, so that such syncs take a bounded share of the processor. The delay
-    /// is cluster time, so that a faster clock can't pass a deadline in the meantime.
+    /// is scaled, so that a faster clock can't pass a deadline in the meantime.
     ///
     /// @param pods about how many the sync will read
     public void enqueuePaced(NamespacedName key, int pods) {
         if (pods < MANY_PODS) {
             enqueue(key);
         } else {
-            enqueueAt(key, context.now().plus(DELAY_PER_POD.multipliedBy(pods)));
+            enqueueAt(key, context.monotonic().plus(DELAY_PER_POD.multipliedBy(pods)));
         }
     }
 
-    /// Whether this cluster time has come. If not, the key is synced again at that time.
-    public boolean dueOrRequeue(NamespacedName key, Instant at) {
-        boolean due = !at.isAfter(context.now());
+    /// When the syncs of a key first named an event. It is forgotten when one of them succeeds
+    /// without naming it, so the key must also be synced after its object is deleted.
+    ///
+    /// @param event compared by `equals`
+    public MonotonicTime since(NamespacedName key, Object event) {
+        return sightingsOf(key).of(event, context.monotonic());
+    }
+
+    /// Like [#since(NamespacedName, Object)], for a duration that goes on across restarts. The age
+    /// of the timestamp is read once, so later steps of the clock do not change it. A timestamp in
+    /// the future counts from now.
+    public MonotonicTime since(NamespacedName key, Object event, Instant timestamp) {
+        Duration age = timestamp.until(context.now());
+        MonotonicTime now = context.monotonic();
+        return sightingsOf(key)
+                .of(List.of(event, timestamp), age.isPositive() ? now.minus(age) : now);
+    }
+
+    private FirstSightings sightingsOf(NamespacedName key) {
+        return sightings.computeIfAbsent(key, _ -> new FirstSightings());
+    }
+
+    /// Whether this time has come. If not, the key is synced again at that time.
+    public boolean dueOrRequeue(NamespacedName key, MonotonicTime at) {
+        boolean due = !at.isAfter(context.monotonic());
         if (!due) {
             enqueueAt(key, at);
         }
         return due;
     }
 
-    /// Syncs the key at this cluster time, unless it is synced earlier.
-    public void enqueueAt(NamespacedName key, Instant at) {
+    /// The same for a time of day.
+    public boolean dueOrRequeue(NamespacedName key, Instant at) {
+        return dueOrRequeue(key, toMonotonic(at));
+    }
+
+    /// Syncs the key at this time of [ControllerContext#monotonic], unless it is synced earlier.
+    public void enqueueAt(NamespacedName key, MonotonicTime at) {
         timers.schedule(key, at);
     }
 
-    /// Syncs the key after this much wall time, unless it is synced earlier.
+    /// The same for a time of day. The key is also synced when the clock is set.
+    public void enqueueAt(NamespacedName key, Instant at) {
+        enqueueAt(key, toMonotonic(at));
+    }
+
+    private MonotonicTime toMonotonic(Instant at) {
+        Duration left = context.now().until(at);
+        return context.monotonic().plus(left);
+    }
+
+    /// Syncs the key after this much unscaled monotonic time, unless it is synced earlier.
     public void enqueueAfterWallTime(NamespacedName key, Duration delay) {
         queue.addAfter(key, delay);
     }
 
     void start() {
+        context.onStop(context.clock().onStep(timers::fireAll));
         queue.resume();
     }
 
-    /// Lets the keys that have failed try again at once.
-    void forgetFailures() {
+    /// Lets the keys that have failed try again at once, and begins all waits anew.
+    void reset() {
         queue.forgetFailures();
+        sightings.keySet().forEach(queue::add);
+        sightings.clear();
     }
 
     void close() {
@@ -141,11 +186,17 @@ public final class Controller {
         public boolean process(NamespacedName key) throws InterruptedException {
             timers.cancel(key);
             try {
-                context.pause().run(() -> sync.accept(key));
+                context.pause().run(() -> run(key));
                 return true;
             } finally {
                 context.awaitWrites();
             }
+        }
+
+        private void run(NamespacedName key) {
+            Optional.ofNullable(sightings.get(key)).ifPresent(FirstSightings::beginSync);
+            Informer.failingOnUnreadable(() -> sync.accept(key));
+            sightings.computeIfPresent(key, (_, seen) -> seen.retainNamed() ? seen : null);
         }
 
         /// Refusals are common, as for a pod whose service account is not there yet.

@@ -8,6 +8,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.clock.ClusterClock;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
@@ -34,6 +35,7 @@ public final class ControllerContext implements AutoCloseable {
     private final List<Controller> controllers = new CopyOnWriteArrayList<>();
     private final List<Runnable> subscriptions = new ArrayList<>();
     private final Closer closer = new Closer();
+    private volatile Optional<WriteRate> writeRate = Optional.empty();
 
     /// The dependencies that all components of a process share.
     ///
@@ -67,6 +69,12 @@ public final class ControllerContext implements AutoCloseable {
         return new ControllerContext(shared, name, isOver);
     }
 
+    /// Limits the writes of each client that this component makes from now on. Other components,
+    /// such as that of the leader election, are not affected.
+    public void limitWrites(WriteRate rate) {
+        writeRate = Optional.of(rate);
+    }
+
     /// A client under a service account of `kube-system`, such as `job-controller`. Kubernetes has
     /// a role for each of its controllers.
     public ApiClient clientOf(String serviceAccount) {
@@ -87,7 +95,13 @@ public final class ControllerContext implements AutoCloseable {
                 new ComponentTransport(
                         shared.transports().open(user, component),
                         shared.informers(),
-                        this::isStopped));
+                        this::isStopped,
+                        newLimiter(),
+                        newLimiter()));
+    }
+
+    private Optional<WriteRate.Limiter> newLimiter() {
+        return writeRate.map(rate -> new WriteRate.Limiter(rate, clock().unscaledTimers()));
     }
 
     /// The shared informer of a kind. One that is asked for before [#start] is filled by then.
@@ -133,7 +147,7 @@ public final class ControllerContext implements AutoCloseable {
 
     /// A controller that works from [#start] on.
     ///
-    /// @param workers how many keys are synced at once
+    /// @param workers how many keys are synced at once. More are while these hang, unless it is 1.
     public Controller controller(String name, int workers, Consumer<NamespacedName> sync) {
         var controller = new Controller(name, workers, this, sync);
         controllers.add(controller);
@@ -153,13 +167,23 @@ public final class ControllerContext implements AutoCloseable {
         return shared.clock();
     }
 
-    /// Cluster time.
+    /// Cluster time, for timestamps. It may be set ahead or back.
     public Instant now() {
         return shared.clock().instant();
     }
 
     public Instant wallTime() {
-        return shared.clock().wallTimers().instant();
+        return shared.clock().wallClock().instant();
+    }
+
+    /// For durations. A simulation's time scale speeds it up.
+    public MonotonicTime monotonic() {
+        return shared.clock().timers().now();
+    }
+
+    /// For durations in which another program has to act.
+    public MonotonicTime unscaledMonotonic() {
+        return shared.clock().unscaledTimers().now();
     }
 
     /// Thread-safe.
@@ -225,7 +249,7 @@ public final class ControllerContext implements AutoCloseable {
     public void start() throws InterruptedException {
         awaitWrites();
         onReset(events::forget);
-        onReset(() -> controllers.forEach(Controller::forgetFailures));
+        onReset(() -> controllers.forEach(Controller::reset));
         subscriptions.forEach(Runnable::run);
         controllers.forEach(Controller::start);
     }
@@ -258,11 +282,20 @@ public final class ControllerContext implements AutoCloseable {
     /// The transport of a component: it tells the informers of its writes, and refuses all requests
     /// once the component has stopped or paused, so that a sync that is under way can't write any
     /// more.
-    record ComponentTransport(ApiTransport next, Informers informers, BooleanSupplier stopped)
+    record ComponentTransport(
+            ApiTransport next,
+            Informers informers,
+            BooleanSupplier stopped,
+            Optional<WriteRate.Limiter> writes,
+            Optional<WriteRate.Limiter> events)
             implements ApiTransport {
 
         @Override
         public ObjectNode send(ApiRequest request) {
+            if (!(request instanceof ApiRequest.Get)) {
+                (request.kind().equals(ApiKind.EVENT) ? events : writes)
+                        .ifPresent(WriteRate.Limiter::awaitTurn);
+            }
             return informers.send(running(), request);
         }
 

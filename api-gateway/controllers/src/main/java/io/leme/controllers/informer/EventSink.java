@@ -7,6 +7,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.OwnerReference;
 import io.leme.machinery.clock.ClusterClock;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
@@ -48,7 +49,7 @@ final class EventSink {
     private final SequencedMap<Event, Written> written = new LinkedHashMap<>();
 
     /// When each subject has its whole burst again.
-    private final SequencedMap<Subject, Instant> refilled = new LinkedHashMap<>();
+    private final SequencedMap<Subject, MonotonicTime> refilled = new LinkedHashMap<>();
 
     /// The number in the name of the last event, also used by that worker. It only rises, so that
     /// events of the same instant get different names.
@@ -115,9 +116,9 @@ final class EventSink {
     }
 
     private boolean isWithinRate(Occurrence occurrence) {
-        Instant now = occurrence.time();
-        Instant full = refilled.getOrDefault(occurrence.event().subject(), now);
-        Instant next = (full.isAfter(now) ? full : now).plus(REFILL);
+        MonotonicTime now = clock.timers().now();
+        MonotonicTime full = refilled.getOrDefault(occurrence.event().subject(), now);
+        MonotonicTime next = (full.isAfter(now) ? full : now).plus(REFILL);
         if (next.isAfter(now.plus(REFILL.multipliedBy(BURST)))) {
             return false;
         }

@@ -2,6 +2,7 @@ package io.leme.controllers.informer;
 
 import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -88,7 +89,7 @@ final class ListWatch implements ApiTransport.WatchListener, AutoCloseable {
 
     private void list(long request) {
         var listing = transport.list(informer.kind(), "", LabelSelector.EVERYTHING);
-        informer.replace(listing.items());
+        informer.replace(listing);
         version = listing.resourceVersion();
         informer.pending().listed(request, version);
         failures = 0;
@@ -104,6 +105,12 @@ final class ListWatch implements ApiTransport.WatchListener, AutoCloseable {
     public void remove(KubeObject object) {
         informer.remove(object);
         bookmark(object.resourceVersion());
+    }
+
+    @Override
+    public void unreadable(NamespacedName name, long resourceVersion) {
+        informer.markUnreadable(name);
+        bookmark(resourceVersion);
     }
 
     @Override

@@ -29,7 +29,7 @@ final class NewJobs {
 
     /// To be called before other listeners of Jobs are registered.
     NewJobs(ControllerContext context) {
-        this.wallTime = context.clock().wallTimers();
+        this.wallTime = context.clock().wallClock();
         context.listen(context.informer(ApiKind.JOB), this::note);
     }
 

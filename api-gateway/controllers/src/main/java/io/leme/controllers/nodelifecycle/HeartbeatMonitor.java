@@ -3,6 +3,7 @@ package io.leme.controllers.nodelifecycle;
 import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
@@ -16,7 +17,8 @@ import java.util.function.Consumer;
 /// status for the grace period.
 ///
 /// It counts its own checks instead of comparing times. So a pause of the whole process, as when a
-/// laptop sleeps, counts as one period and fails no node.
+/// laptop sleeps, counts as one period and fails no node. Nor does a time in which a node or its
+/// Lease can't be read, because its kubelet can't write them either.
 ///
 /// Threads: any.
 final class HeartbeatMonitor {
@@ -25,7 +27,7 @@ final class HeartbeatMonitor {
 
     /// The defaults of kube-controller-manager: a check every 5 s, a grace period of 50 s, and one
     /// of 60 s for a node that has never posted its status.
-    private static final Duration PERIOD = Duration.ofSeconds(5);
+    static final Duration PERIOD = Duration.ofSeconds(5);
 
     private static final int GRACE_CHECKS = 10;
     private static final int STARTUP_GRACE_CHECKS = 12;
@@ -34,6 +36,8 @@ final class HeartbeatMonitor {
 
     private final Consumer<String> onSilence;
     private final Controller checks;
+    private final Informer nodes;
+    private final Informer leases;
 
     /// For each node, the checks that it may still miss; -1 for a silent one.
     private final Map<String, Integer> checksLeft = new ConcurrentHashMap<>();
@@ -41,13 +45,15 @@ final class HeartbeatMonitor {
     /// @param onSilence gets the name of a node that has become silent; must not block
     HeartbeatMonitor(ControllerContext context, Consumer<String> onSilence) {
         this.onSilence = onSilence;
+        this.nodes = context.informer(ApiKind.NODE);
+        this.leases = context.informer(ApiKind.LEASE);
         this.checks = context.controller("node-heartbeats", 1, _ -> check());
     }
 
     void watch(ControllerContext context) {
-        context.listen(context.informer(ApiKind.NODE), this::nodeChanged);
-        context.listen(context.informer(ApiKind.LEASE), this::leaseChanged);
-        context.onRestored(context.informer(ApiKind.NODE), node -> heard(node.name()));
+        context.listen(nodes, this::nodeChanged);
+        context.listen(leases, this::leaseChanged);
+        context.onRestored(nodes, node -> heard(node.name()));
         checks.enqueueAfterWallTime(CHECK, PERIOD);
     }
 
@@ -55,6 +61,11 @@ final class HeartbeatMonitor {
     void expire(String node) {
         checksLeft.replace(node, -1);
         onSilence.accept(node);
+    }
+
+    /// Gives all nodes a new grace period.
+    void renewAll() {
+        checksLeft.replaceAll((_, left) -> Math.max(left, GRACE_CHECKS));
     }
 
     boolean isSilent(String node) {
@@ -101,7 +112,10 @@ final class HeartbeatMonitor {
     private void check() {
         checks.enqueueAfterWallTime(CHECK, PERIOD);
         for (String node : checksLeft.keySet()) {
-            if (!isSilent(node)) {
+            if (nodes.isUnreadable(new NamespacedName("", node))
+                    || leases.isUnreadable(new NamespacedName(LEASE_NAMESPACE, node))) {
+                heard(node);
+            } else if (!isSilent(node)) {
                 checksLeft.computeIfPresent(node, (_, left) -> left - 1);
                 if (isSilent(node)) {
                     onSilence.accept(node);

@@ -7,6 +7,7 @@ import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.placement.Taint;
 import io.leme.machinery.placement.Tolerations;
@@ -18,7 +19,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /// Deletes the pods that do not tolerate a `NoExecute` taint of their node, or no longer do. Its
 /// keys are pods.
-final class TaintEvictionController extends ObjectController {
+///
+/// As in Kubernetes, a deadline never moves, also not when one taint replaces another. It is
+/// dropped when all taints are tolerated for ever, or one is not tolerated at all.
+public final class TaintEvictionController extends ObjectController {
     private static final String NAME = "taint-eviction-controller";
     private static final String REASON = "TaintManagerEviction";
     private static final int WORKERS = 4;
@@ -31,14 +35,14 @@ final class TaintEvictionController extends ObjectController {
     /// The pods whose toleration is running out.
     private final Map<NamespacedName, Countdown> countdowns = new ConcurrentHashMap<>();
 
-    private record Countdown(String podUid, Instant start) {}
+    private record Countdown(String podUid, MonotonicTime end) {}
 
     private TaintEvictionController(ControllerContext context) {
         super(context, ApiKind.POD, WORKERS, "node-controller", NAME);
         this.nodes = context.informer(ApiKind.NODE);
     }
 
-    static void register(ControllerContext context) {
+    public static void register(ControllerContext context) {
         var eviction = new TaintEvictionController(context);
         context.listen(eviction.nodes, eviction::nodeChanged);
         context.listen(eviction.objects, eviction::podChanged);
@@ -78,32 +82,42 @@ final class TaintEvictionController extends ObjectController {
             forget(key);
             return;
         }
-        long seconds = toleratedSeconds(Tolerations.of(pod.spec()), taintsFor(pod));
+        Tolerations tolerations = Tolerations.of(pod.spec());
+        List<Taint> taints = taintsFor(pod);
+        long seconds = toleratedSeconds(tolerations, taints);
         if (seconds == FOR_EVER_SECONDS) {
             if (countdowns.remove(key) != null) {
                 events.normal(pod, REASON, "Cancelling deletion of Pod " + key);
             }
             return;
         }
-        Instant now = context.now();
-        Countdown countdown =
-                countdowns.merge(
-                        key,
-                        new Countdown(pod.uid(), now),
-                        (known, fresh) -> known.podUid().equals(pod.uid()) ? known : fresh);
-        Instant deadline = deadline(pod, countdown.start().plusSeconds(seconds));
-        if (controller.dueOrRequeue(key, deadline)) {
+        MonotonicTime end = context.monotonic().plus(Duration.ofSeconds(seconds));
+        if (tolerations.allowRunning(taints)) {
+            end =
+                    countdowns
+                            .merge(
+                                    key,
+                                    new Countdown(pod.uid(), end),
+                                    (known, fresh) ->
+                                            known.podUid().equals(pod.uid()) ? known : fresh)
+                            .end();
+        } else {
+            countdowns.remove(key);
+        }
+        if (controller.dueOrRequeue(key, end) && isOldEnough(pod)) {
             evict(pod, context.now());
         }
     }
 
     /// A pod with a controller is not evicted in the second of its creation, because each
-    /// replacement may land on the same node. In Kubernetes the clients' rate limit slows that
-    /// loop.
-    private static Instant deadline(KubeObject pod, Instant tolerationEnd) {
-        Instant earliest =
-                pod.controller().isPresent() ? pod.created().plusSeconds(1) : Instant.MIN;
-        return tolerationEnd.isBefore(earliest) ? earliest : tolerationEnd;
+    /// replacement may land on the same node. That bounds the loop where writes have no rate limit.
+    private boolean isOldEnough(KubeObject pod) {
+        return pod.controller().isEmpty()
+                || controller.dueOrRequeue(
+                        pod.key(),
+                        controller
+                                .since(pod.key(), pod.uid(), pod.created())
+                                .plus(Duration.ofSeconds(1)));
     }
 
     private void evict(KubeObject pod, Instant now) {

@@ -2,9 +2,8 @@
 /// and taints, taint eviction deletes the pods that do not tolerate these, and the pod garbage
 /// collector removes the pods that no kubelet will remove.
 ///
-/// Heartbeats are watched in wall time. Tolerations, the wait for a deleted node, and the grace
-/// period of a simulated node that is told to be silent run in cluster time. As in Kubernetes, all
-/// these waits begin anew when the controllers start.
+/// All waits run on the monotonic clock, and trust no timestamp. As in Kubernetes, they begin anew
+/// when the controllers start.
 @NullMarked
 package io.leme.controllers.nodelifecycle;
 

@@ -68,7 +68,7 @@ public final class Scheduler {
         this.devices = new DynamicResources(context, client, inbox);
         this.pods = context.informer(ApiKind.POD);
         this.nodes = context.informer(ApiKind.NODE);
-        this.wallTime = context.clock().wallTimers();
+        this.wallTime = context.clock().wallClock();
         this.tracker = new PodTracker(model, queue, reservations, hints);
         this.search = new NodeSearch(context, model, storage, reservations, devices);
         this.controller = context.controller("scheduler", 1, _ -> sync());

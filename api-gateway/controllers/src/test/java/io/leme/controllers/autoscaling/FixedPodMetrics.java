@@ -23,7 +23,7 @@ record FixedPodMetrics(ApiTransport next, Map<String, ObjectNode> usage) impleme
             metrics.putArray("containers").addObject().put("name", "app").set("usage", amounts);
             items.add(new KubeObject(kind, metrics));
         });
-        return new Listing(items, 0);
+        return new Listing(items, List.of(), 0);
     }
 
     @Override

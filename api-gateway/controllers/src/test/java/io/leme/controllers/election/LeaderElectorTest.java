@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
-import io.leme.controllers.nodelifecycle.NodeControllers;
+import io.leme.controllers.nodelifecycle.NodeLifecycleController;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
@@ -155,7 +155,7 @@ class LeaderElectorTest extends ClusterFixture {
                                         nanos::get,
                                         term -> {
                                             terms.add(term);
-                                            NodeControllers.register(term, /* simulated= */ false);
+                                            NodeLifecycleController.register(term);
                                         })));
         var candidate = new Candidate(built.getFirst(), process, terms);
         attemptAfter(0, candidate);

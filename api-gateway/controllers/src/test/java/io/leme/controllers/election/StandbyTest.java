@@ -69,12 +69,11 @@ class StandbyTest extends ClusterFixture {
     }
 
     @Test
-    void skippedClusterTimeDoesNotExpireTheLease() {
+    void neitherSkippedTimeNorAStepOfTheClockExpiresTheLease() {
         createLease(clock.instant());
         standBy();
-
         clock.skip(Duration.ofDays(1));
-        settle();
+        stepTimeOfDay(Duration.ofDays(1));
 
         assertThat(isWorking()).isFalse();
     }

@@ -37,9 +37,15 @@ class EndpointControllersTest extends ClusterFixture {
     @BeforeEach
     void start() {
         create(NODE, "metadata: {name: n, labels: {topology.kubernetes.io/zone: z}}");
-        running = run(EndpointControllers::register);
+        running = run(EndpointControllersTest::register);
         intercept(request ->
                 writes.add(request.getClass().getSimpleName() + " " + request.kind().kind()));
+    }
+
+    private static void register(ControllerContext context) {
+        EndpointSliceController.register(context);
+        EndpointsController.register(context);
+        EndpointMirroringController.register(context);
     }
 
     @Test
@@ -171,7 +177,7 @@ class EndpointControllersTest extends ClusterFixture {
 
         writes.clear();
         running.close();
-        run(EndpointControllers::register);
+        run(EndpointControllersTest::register);
         assertThat(writes).isEmpty();
     }
 
@@ -216,7 +222,7 @@ class EndpointControllersTest extends ClusterFixture {
         running.close();
         delete(SERVICE, "web");
 
-        run(EndpointControllers::register);
+        run(EndpointControllersTest::register);
 
         assertThat(find(ENDPOINTS, "web")).isEmpty();
     }

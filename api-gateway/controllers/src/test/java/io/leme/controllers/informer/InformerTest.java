@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelSelector;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ class InformerTest {
 
     @Test
     void aNewListIsReportedAsTheChangesThatTheWatchHasMissed() {
-        informer.replace(
+        replace(
                 List.of(
                         pod("same", "1", 1),
                         pod("changed", "2", 2),
@@ -26,8 +27,7 @@ class InformerTest {
                 changes.add(change.getClass().getSimpleName() + " " + change.object().uid()));
         changes.clear();
 
-        informer.replace(
-                List.of(pod("same", "1", 1), pod("changed", "2", 5), pod("replaced", "5", 6)));
+        replace(List.of(pod("same", "1", 1), pod("changed", "2", 5), pod("replaced", "5", 6)));
 
         assertThat(changes).containsExactly("Deleted 3", "Updated 2", "Deleted 4", "Added 5");
     }
@@ -78,6 +78,10 @@ class InformerTest {
         } finally {
             var _ = Thread.interrupted();
         }
+    }
+
+    private void replace(List<KubeObject> pods) {
+        informer.replace(new ApiTransport.Listing(pods, List.of(), 0));
     }
 
     private List<String> selected(String selector) {

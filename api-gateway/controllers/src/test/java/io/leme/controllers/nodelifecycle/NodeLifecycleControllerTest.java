@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.placement.Taint;
@@ -17,7 +18,10 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
 
     @BeforeEach
     void startWithTwoNodes() {
-        context = run(each -> NodeLifecycleController.register(each, /* simulated= */ true));
+        context =
+                run(each ->
+                        NodeLifecycleController.register(
+                                each, NodeLifecycleController.Pace.AT_ONCE));
         for (String node : List.of("a", "b")) {
             createNode(node);
             create(ApiKind.LEASE, "metadata: {namespace: kube-node-lease, name: " + node + "}");
@@ -60,7 +64,7 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
         context.close();
         advanceSeconds(3600);
 
-        run(each -> NodeLifecycleController.register(each, /* simulated= */ true));
+        run(each -> NodeLifecycleController.register(each, NodeLifecycleController.Pace.AT_ONCE));
         advanceSeconds(50);
 
         assertThat(list(ApiKind.NODE)).allMatch(node -> node.asNode().ready().isTrue());
@@ -75,21 +79,43 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
     }
 
     @Test
-    void theGracePeriodOfASimulatedNodeThatIsToldToBeSilentRunsInClusterTime() {
-        String silent = "metadata: {annotations: {simulation.leme.io/state: silent}}";
-        patch(ApiKind.NODE, "a", "metadata: {labels: {simulation.leme.io/node: 'true'}}");
-        patch(ApiKind.NODE, "a", silent);
-        patch(ApiKind.NODE, "b", silent);
-        clock.skip(Duration.ofSeconds(49));
-        settle();
-        assertThat(list(ApiKind.NODE)).allMatch(node -> node.asNode().ready().isTrue());
+    void aStepOfTheTimeOfDayNeitherShortensNorLengthensTheGracePeriod() {
+        stepTimeOfDay(Duration.ofDays(365));
+        advanceWithHeartbeats(20, "b");
+        stepTimeOfDay(Duration.ofDays(-730));
+        advanceWithHeartbeats(30, "b");
+        assertThat(taints("a")).isEmpty();
 
-        clock.skip(Duration.ofSeconds(1));
-        settle();
+        advanceWithHeartbeats(60, "b");
+        assertThat(taints("a")).contains("unreachable:NoExecute");
+        assertThat(taints("b")).isEmpty();
+    }
 
-        assertThat(list(ApiKind.NODE))
-                .extracting(node -> node.asNode().ready().json().path("status").asText())
-                .containsExactly("Unknown", "True");
+    @Test
+    void aLeaseThatCannotBeReadIsNoSilence() {
+        damage(ApiKind.LEASE, "kube-node-lease/a");
+        advanceWithHeartbeats(70, "b");
+        assertThat(taints("a")).isEmpty();
+    }
+
+    @Test
+    void aPodIsMarkedAlthoughWritesOfItsNodeAndOfAnotherPodAreRefused() {
+        for (String pod : List.of("guarded", "p")) {
+            createPod(pod, "nodeName: a");
+            setReady(pod, true);
+        }
+        intercept(request -> {
+            if (request instanceof ApiRequest.Update update
+                    && (update.subresource().isEmpty() || update.name().name().equals("guarded"))) {
+                throw ApiErrors.internal("failed calling webhook");
+            }
+        });
+        advanceWithHeartbeats(60, "b");
+
+        assertThat(taints("a")).isEmpty();
+        assertThat(list(ApiKind.POD))
+                .map(pod -> pod.asPod().isReady())
+                .containsExactly(true, false);
     }
 
     @Test
@@ -150,8 +176,9 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
         create(ApiKind.LEASE, "metadata: {namespace: kube-node-lease, name: d}");
 
         post("a", "Ready", "False");
+        advanceSeconds(1);
         post("b", "Ready", "False");
-        advanceSeconds(9);
+        advanceSeconds(13);
         assertThat(taints("a")).contains("not-ready:NoExecute");
         assertThat(taints("b")).containsExactly("not-ready:NoSchedule");
         advanceSeconds(1);
@@ -166,17 +193,16 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
     }
 
     @Test
-    void thePodsOfARealNodeThatIsNotReadyAreMarkedOnce() {
+    void thePodsOfANodeThatReportsNotReadyStayReadyUntilItFallsSilent() {
         restartForRealNodes();
         createPod("p", "nodeName: a");
         setReady("p", true);
-
         post("a", "Ready", "False");
-        assertThat(get(ApiKind.POD, "p").asPod().isReady()).isFalse();
-
-        setReady("p", true);
-        post("a", "DiskPressure", "True");
+        advanceWithHeartbeats(20, "a");
         assertThat(get(ApiKind.POD, "p").asPod().isReady()).isTrue();
+
+        advanceSeconds(55);
+        assertThat(get(ApiKind.POD, "p").asPod().isReady()).isFalse();
     }
 
     @Test
@@ -192,7 +218,7 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
 
     private void restartForRealNodes() {
         context.close();
-        run(each -> NodeLifecycleController.register(each, /* simulated= */ false));
+        run(NodeLifecycleController::register);
     }
 
     private void advanceWithHeartbeats(int seconds, String node) {

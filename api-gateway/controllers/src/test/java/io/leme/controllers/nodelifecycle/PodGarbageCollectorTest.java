@@ -3,6 +3,9 @@ package io.leme.controllers.nodelifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.ApiRequest;
+import io.leme.machinery.meta.status.ApiErrors;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,36 @@ class PodGarbageCollectorTest extends NodeLifecycleFixture {
         delete(ApiKind.NODE, "a");
         advanceSeconds(39);
 
+        assertThat(names(ApiKind.POD)).containsExactly("p");
+    }
+
+    @Test
+    void aRefusedDeletionHoldsUpNoOtherPodAndAStepOfTheClockHastensNone() {
+        createPod("guarded", "nodeName: a");
+        createPod("p", "nodeName: a");
+        intercept(request -> {
+            if (request instanceof ApiRequest.Delete delete
+                    && delete.name().name().equals("guarded")) {
+                throw ApiErrors.internal("failed calling webhook");
+            }
+        });
+        delete(ApiKind.NODE, "a");
+        stepTimeOfDay(Duration.ofHours(1));
+        assertThat(names(ApiKind.POD)).hasSize(2);
+
+        advanceSeconds(40);
+        assertThat(names(ApiKind.POD)).containsExactly("guarded");
+    }
+
+    @Test
+    void podsStayUntilTheServerConfirmsThatTheirNodeIsGone() {
+        createPod("p", "nodeName: missing");
+        intercept(request -> {
+            if (request instanceof ApiRequest.Get) {
+                throw ApiErrors.serviceUnavailable("down");
+            }
+        });
+        advanceSeconds(60);
         assertThat(names(ApiKind.POD)).containsExactly("p");
     }
 

@@ -6,9 +6,13 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiErrors;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TaintEvictionControllerTest extends NodeLifecycleFixture {
     private static final String TAINT = "{key: broken, effect: NoExecute}";
@@ -97,6 +101,73 @@ class TaintEvictionControllerTest extends NodeLifecycleFixture {
                 """);
         assertThat(evicted()).isEmpty();
 
+        advanceSeconds(1);
+        assertThat(evicted()).containsExactly("p");
+    }
+
+    /// The second taint replaces the first after 35 seconds.
+    @ParameterizedTest
+    @CsvSource({"6000, 30, 6000", "6000, 0, 6000", "40, 6000, 40", "null, 30, 65"})
+    void theFirstDeadlineHoldsWhenTaintsAreSwapped(String first, String second, int deadline) {
+        String toleration = "{key: %s, effect: NoExecute, tolerationSeconds: %s}";
+        createPod(
+                "p",
+                "nodeName: a, tolerations: [%s, %s]"
+                        .formatted(
+                                toleration.formatted("broken", first),
+                                toleration.formatted("other", second)));
+        setTaints("a", TAINT);
+        advanceSeconds(35);
+        setTaints("a", "{key: other, effect: NoExecute}");
+
+        assertEvictedAfter(deadline - 35);
+    }
+
+    @Test
+    void aTaintThatIsNotToleratedEndsTheWait() {
+        createPod(
+                "p",
+                "nodeName: a, tolerations: [{key: broken, effect: NoExecute, tolerationSeconds: 9}]");
+        setTaints("a", TAINT);
+        setTaints("a", TAINT + ", {key: other, effect: NoExecute}");
+        assertThat(evicted()).containsExactly("p");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {600, -600})
+    void aStepOfTheTimeOfDayDoesNotMoveTheDeadline(int seconds) {
+        createPod("p", TOLERATING.formatted(300));
+        setTaints("a", TAINT);
+        stepTimeOfDay(Duration.ofSeconds(seconds));
+
+        assertEvictedAfter(300);
+    }
+
+    @Test
+    void theLastKnownTaintOfAnUnreadableNodeEvictsNothing() {
+        createPod("p", TOLERATING.formatted(10));
+        setTaints("a", TAINT);
+        Runnable repair = damage(ApiKind.NODE, "a");
+        advanceSeconds(20);
+        assertThat(evicted()).isEmpty();
+
+        repair.run();
+        advanceSeconds(60);
+        assertThat(evicted()).containsExactly("p");
+    }
+
+    @Test
+    void anEvictedPodKeepsItsOrphanFinalizer() {
+        createPod("p", "nodeName: a");
+        patch(ApiKind.POD, "p", "metadata: {finalizers: [orphan]}");
+        setTaints("a", TAINT);
+        assertThat(evicted()).containsExactly("p");
+        assertThat(get(ApiKind.POD, "p").meta().finalizers()).containsExactly("orphan");
+    }
+
+    private void assertEvictedAfter(long seconds) {
+        advanceSeconds(seconds - 1);
+        assertThat(evicted()).isEmpty();
         advanceSeconds(1);
         assertThat(evicted()).containsExactly("p");
     }

@@ -186,14 +186,21 @@ final class InProcessTransport implements ApiTransport {
                 () -> {
                     authorize(action("list", kind, namespace));
                     return resource(kind)
-                            .listReadable(namespace, ListOptions.of(selector, "", false));
+                            .listWithPlaceholders(namespace, ListOptions.of(selector, "", false));
                 };
         ResourceList list =
                 api.audit().isEnabled()
                         ? call("list", kind, namespace).record(api.audit(), null, read)
                         : read.get();
         return new Listing(
-                list.items().stream().map(item -> new KubeObject(kind, item.tree())).toList(),
+                list.items().stream()
+                        .filter(item -> item.readError() == null)
+                        .map(item -> new KubeObject(kind, item.tree()))
+                        .toList(),
+                list.items().stream()
+                        .filter(item -> item.readError() != null)
+                        .map(ApiObject::name)
+                        .toList(),
                 list.resourceVersion());
     }
 
@@ -205,7 +212,7 @@ final class InProcessTransport implements ApiTransport {
         Supplier<ObjectWatch> open =
                 () -> {
                     authorize(action("watch", kind, ""));
-                    return resource(kind).watch("", from);
+                    return resource(kind).watchWithPlaceholders("", from);
                 };
         if (!api.audit().isEnabled()) {
             follow(kind, open.get(), listener);
@@ -231,6 +238,8 @@ final class InProcessTransport implements ApiTransport {
                         var object = new KubeObject(kind, changed.tree());
                         if (type == WatchSignal.ChangeType.DELETED) {
                             listener.remove(object);
+                        } else if (changed.readError() != null) {
+                            listener.unreadable(changed.name(), changed.resourceVersion());
                         } else {
                             listener.put(object);
                         }

@@ -21,6 +21,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
@@ -111,6 +112,9 @@ class InProcessAuditTest extends EngineFixture {
         create(configMaps, "{'metadata':{'name':'b'}}");
         var stopping =
                 new ApiTransport.WatchListener() {
+                    @Override
+                    public void unreadable(NamespacedName name, long version) {}
+
                     @Override
                     public void put(KubeObject object) {
                         Thread.currentThread().interrupt();

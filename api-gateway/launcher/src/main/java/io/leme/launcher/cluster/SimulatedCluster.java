@@ -40,7 +40,7 @@ public record SimulatedCluster(
     /// is ready. The cluster's components are not started yet.
     public static SimulatedCluster servedBy(GatewayServer gateway, SimulationSettings settings)
             throws IOException, InterruptedException {
-        var clock = new ClusterClock(Clock.systemUTC());
+        var clock = new ClusterClock(Clock.systemUTC(), System::nanoTime);
         return gateway.serve(clock, api -> attach(api, clock, settings));
     }
 

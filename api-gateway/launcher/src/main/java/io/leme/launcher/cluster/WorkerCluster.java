@@ -29,7 +29,8 @@ public record WorkerCluster(ClusterComponents components) implements ApiExtensio
                 clock,
                 api ->
                         new WorkerCluster(
-                                SimulatedCluster.components(api, new ClusterClock(clock))));
+                                SimulatedCluster.components(
+                                        api, new ClusterClock(clock, System::nanoTime))));
     }
 
     /// Returns when the token and the add-ons exist, or else after a bounded wait with a warning.

@@ -8,6 +8,7 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
@@ -43,7 +44,23 @@ public final class ApiClient {
     /// Lists the most recent state from the server.
     ///
     /// @param namespace empty for all namespaces, and for a cluster-scoped kind
+    /// @throws ApiException StorageReadError if an object that may belong to the list can't be read
     public List<KubeObject> list(ApiKind kind, String namespace, LabelSelector selector) {
+        ApiTransport.Listing listing = transport.list(kind, namespace, selector);
+        if (!listing.unreadable().isEmpty()) {
+            throw unreadable(kind, listing.unreadable().getFirst());
+        }
+        return listing.items();
+    }
+
+    /// The failure of work that needs an object which can't be decrypted or decoded.
+    public static ApiException unreadable(ApiKind kind, NamespacedName name) {
+        return ApiErrors.of(
+                StatusReason.STORAGE_READ_ERROR, kind.kind() + " " + name + " can't be read");
+    }
+
+    /// Like [#list], for a caller that does no harm if it misses an object.
+    public List<KubeObject> listReadable(ApiKind kind, String namespace, LabelSelector selector) {
         return transport.list(kind, namespace, selector).items();
     }
 
@@ -114,11 +131,17 @@ public final class ApiClient {
         return unless(StatusReason.NOT_FOUND, () -> patch(object, subresource, patch));
     }
 
-    /// Deletes an object with its usual grace period, and its dependents in the background.
+    /// Deletes an object with its usual grace period, and its dependents in the background. For a
+    /// pod that is the default, and is not sent, so its finalizer `orphan` still counts.
     ///
     /// @return false if it was gone already, also if another object has its name now
     public boolean delete(KubeObject object) {
-        return delete(object, Optional.empty(), Optional.of(PropagationPolicy.BACKGROUND));
+        return delete(
+                object,
+                Optional.empty(),
+                object.kind().equals(ApiKind.POD)
+                        ? Optional.empty()
+                        : Optional.of(PropagationPolicy.BACKGROUND));
     }
 
     /// Like [#delete(KubeObject)], with a grace period of zero and no propagation policy, which

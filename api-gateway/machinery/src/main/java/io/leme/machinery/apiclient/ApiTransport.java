@@ -1,6 +1,7 @@
 package io.leme.machinery.apiclient;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
 import java.util.List;
@@ -25,7 +26,9 @@ public interface ApiTransport {
     Optional<ApiKind> discover(String apiVersion, String kind);
 
     /// The objects of a kind at a resource version.
-    record Listing(List<KubeObject> items, long resourceVersion) {}
+    ///
+    /// @param unreadable the objects that may belong to it, but can't be decrypted or decoded
+    record Listing(List<KubeObject> items, List<NamespacedName> unreadable, long resourceVersion) {}
 
     /// Receives the events of a watch.
     interface WatchListener {
@@ -33,6 +36,9 @@ public interface ApiTransport {
 
         /// @param object its last state, with the resource version of the deletion
         void remove(KubeObject object);
+
+        /// The object exists, but can't be decrypted or decoded.
+        void unreadable(NamespacedName name, long resourceVersion);
 
         void bookmark(long resourceVersion);
     }

@@ -1,39 +1,38 @@
 package io.leme.machinery.clock;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The scheduled actions of one clock.
 ///
 /// Threads: any. The actions run on the thread of the [ClusterClock], and must not block.
 public final class TimerQueue implements Timers {
-    private final InstantSource source;
+    private final Supplier<MonotonicTime> source;
     private final Runnable firstChanged;
     private final NavigableSet<Entry> timers =
             new TreeSet<>(
-                    Comparator.<Entry, Instant>comparing(timer -> timer.due)
+                    Comparator.<Entry, MonotonicTime>comparing(timer -> timer.due)
                             .thenComparingLong(timer -> timer.number));
     private long scheduled;
 
     private final class Entry implements Timer {
-        private final Instant due;
+        private final MonotonicTime due;
         private final long number;
         private final Runnable action;
 
-        private Entry(Instant due, long number, Runnable action) {
+        private Entry(MonotonicTime due, long number, Runnable action) {
             this.due = due;
             this.number = number;
             this.action = action;
         }
 
         @Override
-        public Instant due() {
+        public MonotonicTime due() {
             return due;
         }
 
@@ -45,18 +44,18 @@ public final class TimerQueue implements Timers {
         }
     }
 
-    TimerQueue(InstantSource source, Runnable firstChanged) {
+    TimerQueue(Supplier<MonotonicTime> source, Runnable firstChanged) {
         this.source = source;
         this.firstChanged = firstChanged;
     }
 
     @Override
-    public Instant instant() {
-        return source.instant();
+    public MonotonicTime now() {
+        return source.get();
     }
 
     @Override
-    public Timer schedule(Instant due, Runnable action) {
+    public Timer schedule(MonotonicTime due, Runnable action) {
         synchronized (timers) {
             var timer = new Entry(due, scheduled++, action);
             timers.add(timer);
@@ -72,18 +71,18 @@ public final class TimerQueue implements Timers {
         synchronized (timers) {
             return timers.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Duration.between(instant(), timers.first().due));
+                    : Optional.of(now().until(timers.first().due));
         }
     }
 
     void runDue() {
-        Instant now = instant();
+        MonotonicTime now = now();
         for (Entry timer = takeDue(now); timer != null; timer = takeDue(now)) {
             timer.action.run();
         }
     }
 
-    private @Nullable Entry takeDue(Instant now) {
+    private @Nullable Entry takeDue(MonotonicTime now) {
         synchronized (timers) {
             return timers.isEmpty() || timers.first().due.isAfter(now) ? null : timers.pollFirst();
         }

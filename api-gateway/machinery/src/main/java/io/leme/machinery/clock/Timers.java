@@ -1,15 +1,14 @@
 package io.leme.machinery.clock;
 
-import java.time.Instant;
-import java.time.InstantSource;
+/// A monotonic clock that can schedule actions. The actions must not block.
+public interface Timers {
+    MonotonicTime now();
 
-/// A clock that can schedule actions. The actions must not block.
-public interface Timers extends InstantSource {
-    Timer schedule(Instant due, Runnable action);
+    Timer schedule(MonotonicTime due, Runnable action);
 
     /// An action that has not run yet.
     interface Timer {
-        Instant due();
+        MonotonicTime due();
 
         void cancel();
     }

@@ -1,8 +1,9 @@
 package io.leme.machinery.workqueue;
 
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.clock.Timers;
-import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -19,7 +20,7 @@ public final class KeyTimers<K> {
         this.due = due;
     }
 
-    public synchronized void schedule(K key, Instant at) {
+    public synchronized void schedule(K key, MonotonicTime at) {
         Timers.Timer known = timers.get(key);
         if (known == null || at.isBefore(known.due())) {
             cancel(key);
@@ -37,6 +38,15 @@ public final class KeyTimers<K> {
     public synchronized void cancelAll() {
         timers.values().forEach(Timers.Timer::cancel);
         timers.clear();
+    }
+
+    /// Ends all timers early.
+    public void fireAll() {
+        List<K> keys;
+        synchronized (this) {
+            keys = List.copyOf(timers.keySet());
+        }
+        keys.forEach(this::fire);
     }
 
     private void fire(K key) {

@@ -34,14 +34,14 @@ public record QueueThreads(String name, Executor workers, Timers timers, Runnabl
     }
 
     /// Virtual threads that keep the cluster busy while a key waits or is processed. Pauses take
-    /// the clock's wall time. Closing the queue lets the current work end by itself.
+    /// the clock's unscaled time. Closing the queue lets the current work end by itself.
     public static QueueThreads inCluster(String name, ClusterClock clock) {
         Executor workers =
                 worker -> {
                     clock.beginWork();
                     Thread.ofVirtual().name(name).start(() -> runAndEnd(worker, clock));
                 };
-        return new QueueThreads(name, workers, clock.wallTimers(), () -> {});
+        return new QueueThreads(name, workers, clock.unscaledTimers(), () -> {});
     }
 
     private static void runAndEnd(Runnable worker, ClusterClock clock) {

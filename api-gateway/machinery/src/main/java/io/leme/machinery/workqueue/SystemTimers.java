@@ -1,8 +1,7 @@
 package io.leme.machinery.workqueue;
 
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.clock.Timers;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -11,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 final class SystemTimers implements Timers {
     private final ScheduledThreadPoolExecutor executor;
 
-    private record Scheduled(Instant due, Future<?> action) implements Timer {
+    private record Scheduled(MonotonicTime due, Future<?> action) implements Timer {
         @Override
         public void cancel() {
             action.cancel(false);
@@ -24,13 +23,13 @@ final class SystemTimers implements Timers {
     }
 
     @Override
-    public Instant instant() {
-        return Instant.EPOCH.plusNanos(System.nanoTime());
+    public MonotonicTime now() {
+        return MonotonicTime.ofNanos(System.nanoTime());
     }
 
     @Override
-    public Timer schedule(Instant due, Runnable action) {
-        long nanos = Duration.between(instant(), due).toNanos();
+    public Timer schedule(MonotonicTime due, Runnable action) {
+        long nanos = now().until(due).toNanos();
         return new Scheduled(due, executor.schedule(action, nanos, TimeUnit.NANOSECONDS));
     }
 

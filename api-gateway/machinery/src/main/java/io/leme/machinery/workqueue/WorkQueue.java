@@ -1,9 +1,9 @@
 package io.leme.machinery.workqueue;
 
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +22,10 @@ import org.slf4j.event.Level;
 /// succeeds. A conflict comes back without a pause at first, because the next attempt reads a newer
 /// state.
 ///
+/// Keys whose requests hang, as in a webhook, hold up no others. The workers double while all of
+/// them are stuck, and a key that was slow to fail is retried by separate workers. A queue with one
+/// worker does neither, so its processor need not be thread-safe.
+///
 /// Threads: any. Workers end when the queue is empty.
 public final class WorkQueue<K> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkQueue.class);
@@ -29,21 +33,32 @@ public final class WorkQueue<K> implements AutoCloseable {
     /// Up to this many failures in a row, a conflict is retried without a pause.
     private static final int IMMEDIATE_RETRIES = 10;
 
+    /// The workers are stuck if none of them has taken a key for this long.
+    private static final Duration STUCK = Duration.ofMillis(250);
+
+    /// The shortest timeout of a webhook.
+    private static final Duration SLOW_FAILURE = Duration.ofSeconds(1);
+
+    private static final int MAX_STUCK_WORKERS = 128;
+    private static final int SLOW_WORKERS = 32;
+
     private final QueueThreads threads;
-    private final int maxWorkers;
     private final Backoff backoff;
     private final Processor<K> processor;
     private final KeyTimers<K> timers;
     private final QueueObserver observer;
     private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
 
-    /// With the time at which each began to wait.
-    private final SequencedMap<K, Instant> waiting = new LinkedHashMap<>();
+    private final Lane usual;
+    private final Lane slow;
+
+    /// The keys whose last attempt was slow to fail.
+    private final Set<K> slowKeys = new HashSet<>();
 
     private final Set<K> processing = new HashSet<>();
     private final Set<K> addedWhileProcessing = new HashSet<>();
     private final Map<K, Integer> failures = new HashMap<>();
-    private int workers;
+    private boolean checkScheduled;
     private boolean paused;
     private boolean closed;
 
@@ -65,10 +80,33 @@ public final class WorkQueue<K> implements AutoCloseable {
         }
     }
 
-    public WorkQueue(
-            QueueThreads threads, int maxWorkers, Backoff backoff, Processor<K> processor) {
+    /// Keys that wait, and the workers that take only these.
+    private final class Lane {
+        /// With the time at which each began to wait.
+        private final SequencedMap<K, MonotonicTime> waiting = new LinkedHashMap<>();
+
+        private final int size;
+        private int workers;
+        private int busy;
+        private MonotonicTime lastTaken = MonotonicTime.LONG_AGO;
+
+        Lane(int size) {
+            this.size = size;
+        }
+
+        void startUpTo(int limit) {
+            for (int wanted = Math.min(limit, waiting.size() + busy); workers < wanted; workers++) {
+                gate.countWorkers(1);
+                threads.workers().execute(() -> work(this));
+            }
+        }
+    }
+
+    /// @param workers how many keys are processed at once while none hangs
+    public WorkQueue(QueueThreads threads, int workers, Backoff backoff, Processor<K> processor) {
         this.threads = threads;
-        this.maxWorkers = maxWorkers;
+        this.usual = new Lane(workers);
+        this.slow = new Lane(SLOW_WORKERS);
         this.backoff = backoff;
         this.processor = processor;
         this.timers = new KeyTimers<>(threads.timers(), this::add);
@@ -84,21 +122,22 @@ public final class WorkQueue<K> implements AutoCloseable {
         }
     }
 
-    /// Adds the key after this much wall time, unless work on it begins earlier.
+    /// Adds the key after this much unscaled time, unless work on it begins earlier.
     public synchronized void addAfter(K key, Duration delay) {
         if (!closed) {
-            timers.schedule(key, threads.timers().instant().plus(delay));
+            timers.schedule(key, now().plus(delay));
         }
     }
 
     /// Cancels all additions of the key, and forgets its failures.
     public synchronized void remove(K key) {
-        if (waiting.remove(key) != null) {
+        if (laneOf(key).waiting.remove(key) != null) {
             observer.dropped(1);
         }
         addedWhileProcessing.remove(key);
         timers.cancel(key);
         failures.remove(key);
+        slowKeys.remove(key);
     }
 
     /// Adds the keys that have failed, and resets their backoffs.
@@ -121,32 +160,58 @@ public final class WorkQueue<K> implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        observer.dropped(waiting.size());
-        waiting.clear();
+        observer.dropped(usual.waiting.size() + slow.waiting.size());
+        usual.waiting.clear();
+        slow.waiting.clear();
         timers.cancelAll();
         threads.stop().run();
     }
 
+    private MonotonicTime now() {
+        return threads.timers().now();
+    }
+
+    private Lane laneOf(K key) {
+        return slowKeys.contains(key) ? slow : usual;
+    }
+
     private boolean enqueue(K key) {
-        if (waiting.containsKey(key)) {
+        Lane lane = laneOf(key);
+        if (lane.waiting.containsKey(key)) {
             return false;
         }
-        waiting.put(key, threads.timers().instant());
+        lane.waiting.put(key, now());
         observer.added();
         return true;
     }
 
     private void startWorkers() {
-        int wanted = Math.min(maxWorkers, waiting.size() + processing.size());
-        for (; !paused && workers < wanted; workers++) {
-            gate.countWorkers(1);
-            threads.workers().execute(this::work);
+        if (paused) {
+            return;
+        }
+        usual.startUpTo(usual.size);
+        slow.startUpTo(slow.size);
+        if (usual.size > 1
+                && !checkScheduled
+                && usual.waiting.size() + usual.busy > usual.workers) {
+            checkScheduled = true;
+            threads.timers().schedule(now().plus(STUCK), this::addWorkersIfStuck);
         }
     }
 
-    private void work() {
-        for (K key = take(); key != null; key = take()) {
-            Instant start = threads.timers().instant();
+    private synchronized void addWorkersIfStuck() {
+        checkScheduled = false;
+        if (!paused
+                && usual.busy == usual.workers
+                && !now().isBefore(usual.lastTaken.plus(STUCK))) {
+            usual.startUpTo(Math.min(2 * usual.workers, MAX_STUCK_WORKERS));
+        }
+        startWorkers();
+    }
+
+    private void work(Lane lane) {
+        for (K key = take(lane); key != null; key = take(lane)) {
+            MonotonicTime start = now();
             boolean done = false;
             try {
                 done = process(key);
@@ -154,13 +219,10 @@ public final class WorkQueue<K> implements AutoCloseable {
             } catch (InterruptedException | RuntimeException | Error failure) {
                 fail(key, failure);
             }
-            observer.processed(nanosSince(start), done);
+            Duration took = start.until(now());
+            release(lane, key, !done && took.compareTo(SLOW_FAILURE) >= 0);
+            observer.processed(took.toNanos(), done);
         }
-    }
-
-    /// Never negative, although the wall time of a cluster may be set back.
-    private long nanosSince(Instant start) {
-        return Math.max(0, start.until(threads.timers().instant()).toNanos());
     }
 
     /// Work that a reset has overtaken may have been refused a write, so it is not done.
@@ -170,14 +232,16 @@ public final class WorkQueue<K> implements AutoCloseable {
                         && WorkGate.currentEpoch().filter(WorkGate.Epoch::isOver).isEmpty());
     }
 
-    private synchronized @Nullable K take() {
-        if (waiting.isEmpty()) {
-            workers--;
+    private synchronized @Nullable K take(Lane lane) {
+        if (lane.waiting.isEmpty()) {
+            lane.workers--;
             gate.countWorkers(-1);
             return null;
         }
-        Map.Entry<K, Instant> first = waiting.pollFirstEntry();
-        observer.taken(nanosSince(first.getValue()));
+        Map.Entry<K, MonotonicTime> first = lane.waiting.pollFirstEntry();
+        lane.busy++;
+        lane.lastTaken = now();
+        observer.taken(first.getValue().until(lane.lastTaken).toNanos());
         K key = first.getKey();
         processing.add(key);
         timers.cancel(key);
@@ -190,7 +254,6 @@ public final class WorkQueue<K> implements AutoCloseable {
         } else {
             addAfter(key, backoff.after(failures.merge(key, 1, Integer::sum)));
         }
-        release(key);
     }
 
     private synchronized void fail(K key, Throwable failure) {
@@ -206,13 +269,18 @@ public final class WorkQueue<K> implements AutoCloseable {
                     .log("{} can't sync {}, will retry: {}", name, key, failure.getMessage());
             addAfter(key, backoff.after(pauses));
         }
-        release(key);
     }
 
-    private void release(K key) {
+    private synchronized void release(Lane lane, K key, boolean failedSlowly) {
+        lane.busy--;
         processing.remove(key);
-        if (addedWhileProcessing.remove(key) && !closed) {
-            enqueue(key);
+        if (failedSlowly && usual.size > 1) {
+            slowKeys.add(key);
+        } else {
+            slowKeys.remove(key);
+        }
+        if (addedWhileProcessing.remove(key)) {
+            add(key);
         }
     }
 }

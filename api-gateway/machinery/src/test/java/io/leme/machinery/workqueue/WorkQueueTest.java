@@ -21,7 +21,8 @@ class WorkQueueTest {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(1), Duration.ofMillis(4));
 
     private volatile Instant now = Instant.EPOCH;
-    private final ClusterClock clock = new ClusterClock(() -> now);
+    private final ClusterClock clock =
+            new ClusterClock(() -> now, () -> Instant.EPOCH.until(now).toNanos());
 
     /// Each key with the millisecond at which it was processed.
     private final List<String> processed = new CopyOnWriteArrayList<>();

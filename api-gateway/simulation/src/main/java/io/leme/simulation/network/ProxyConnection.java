@@ -1,6 +1,8 @@
 package io.leme.simulation.network;
 
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
+import io.leme.machinery.clock.Timers;
 import io.leme.machinery.meta.NamespacedName;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -8,8 +10,6 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,20 +26,19 @@ final class ProxyConnection {
     private final Socket client;
     private final NamespacedName service;
     private final Backend backend;
-    private final InstantSource wallTime;
+    private final Timers clock;
 
     /// Connected only if the port is a program.
     private final Socket program = new Socket(Proxy.NO_PROXY);
 
-    private volatile Instant lastRead;
+    private volatile MonotonicTime lastRead;
 
-    ProxyConnection(
-            Socket client, NamespacedName service, Backend backend, InstantSource wallTime) {
+    ProxyConnection(Socket client, NamespacedName service, Backend backend, Timers clock) {
         this.client = client;
         this.service = service;
         this.backend = backend;
-        this.wallTime = wallTime;
-        this.lastRead = wallTime.instant();
+        this.clock = clock;
+        this.lastRead = clock.now();
     }
 
     NamespacedName service() {
@@ -51,7 +50,7 @@ final class ProxyConnection {
     }
 
     /// When either side has last been read from, in wall time.
-    Instant lastRead() {
+    MonotonicTime lastRead() {
         return lastRead;
     }
 
@@ -119,7 +118,7 @@ final class ProxyConnection {
             @Override
             public int read(byte[] buffer, int offset, int length) throws IOException {
                 int count = super.read(buffer, offset, length);
-                lastRead = wallTime.instant();
+                lastRead = clock.now();
                 return count;
             }
         };

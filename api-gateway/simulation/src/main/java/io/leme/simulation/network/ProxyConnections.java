@@ -1,10 +1,10 @@
 package io.leme.simulation.network;
 
+import io.leme.machinery.clock.MonotonicTime;
+import io.leme.machinery.clock.Timers;
 import io.leme.machinery.meta.NamespacedName;
 import java.net.Socket;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -26,23 +26,22 @@ final class ProxyConnections implements AutoCloseable {
 
     private final EndpointPods pods;
     private final PodServers servers;
-    private final InstantSource wallTime;
+    private final Timers clock;
     private final int maxConnections;
     private final Set<ProxyConnection> open = new HashSet<>();
-    private Instant nextWarning = Instant.MIN;
+    private MonotonicTime nextWarning = MonotonicTime.LONG_AGO;
     private boolean closed;
 
-    ProxyConnections(
-            EndpointPods pods, PodServers servers, InstantSource wallTime, int maxConnections) {
+    ProxyConnections(EndpointPods pods, PodServers servers, Timers clock, int maxConnections) {
         this.pods = pods;
         this.servers = servers;
-        this.wallTime = wallTime;
+        this.clock = clock;
         this.maxConnections = maxConnections;
     }
 
     /// Serves a client in the background, or resets its connection.
     void serve(Socket client, NamespacedName service, Backend backend) {
-        var connection = new ProxyConnection(client, service, backend, wallTime);
+        var connection = new ProxyConnection(client, service, backend, clock);
         if (!add(connection)) {
             connection.abort();
             return;
@@ -67,7 +66,7 @@ final class ProxyConnections implements AutoCloseable {
     }
 
     private boolean makeRoom() {
-        Instant now = wallTime.instant();
+        MonotonicTime now = clock.now();
         ProxyConnection idlest =
                 Collections.min(open, Comparator.comparing(ProxyConnection::lastRead));
         if (!now.isBefore(nextWarning)) {

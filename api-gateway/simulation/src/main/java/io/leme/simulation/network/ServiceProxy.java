@@ -51,7 +51,8 @@ public final class ServiceProxy {
                         context.informer(ApiKind.POD),
                         context.informer(ApiKind.NODE));
         var connections =
-                new ProxyConnections(pods, servers, context.clock().wallTimers(), MAX_CONNECTIONS);
+                new ProxyConnections(
+                        pods, servers, context.clock().unscaledTimers(), MAX_CONNECTIONS);
         this.dependencies =
                 new ProxiedPort.Dependencies(
                         new LoopbackListeners(), connections, pods, context.clock());

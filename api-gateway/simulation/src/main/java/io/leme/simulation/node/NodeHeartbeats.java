@@ -60,7 +60,7 @@ final class NodeHeartbeats {
             client.create(ApiKind.LEASE, created);
         }
         long moment = key.name().hashCode() * STRIDE_MILLIS;
-        long late = Math.floorMod(context.clock().wallTimers().millis() - moment, PERIOD_MILLIS);
+        long late = Math.floorMod(context.clock().wallClock().millis() - moment, PERIOD_MILLIS);
         controller.enqueueAfterWallTime(key, Duration.ofMillis(PERIOD_MILLIS - late));
     }
 

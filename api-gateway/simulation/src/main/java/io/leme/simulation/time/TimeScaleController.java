@@ -12,12 +12,12 @@ import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.ClockThread;
 import io.leme.machinery.clock.ClusterClock;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.User;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ public final class TimeScaleController {
     private final EventRecorder events;
     private final Informer namespaces;
     private final Controller controller;
-    private Instant nextRaise = Instant.MIN;
+    private MonotonicTime nextRaise = MonotonicTime.LONG_AGO;
     private long lastScale = 1;
 
     private TimeScaleController(ControllerContext context, ClockThread thread, long defaultScale) {
@@ -80,7 +80,7 @@ public final class TimeScaleController {
     private void sync(KubeObject holder) {
         long scale = scale(holder);
         long bound = storedOffset(holder);
-        Instant now = clock.wallTimers().instant();
+        MonotonicTime now = clock.unscaledTimers().now();
         if (scale > 1 && (scale != lastScale || !now.isBefore(nextRaise))) {
             long wanted = clock.offset().plus(INTERVAL.multipliedBy(2 * scale)).toSeconds();
             bound = store(holder, Math.max(bound, Math.min(wanted, MAX_OFFSET_SECONDS)));
@@ -93,7 +93,7 @@ public final class TimeScaleController {
         lastScale = scale;
         thread.setSpeed(scale, Duration.ofSeconds(bound));
         if (scale > 1) {
-            controller.enqueueAfterWallTime(HOLDER, Duration.between(now, nextRaise));
+            controller.enqueueAfterWallTime(HOLDER, now.until(nextRaise));
         }
     }
 

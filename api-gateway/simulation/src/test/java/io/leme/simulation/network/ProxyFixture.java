@@ -3,7 +3,9 @@ package io.leme.simulation.network;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.controllers.ClusterFixture;
-import io.leme.controllers.endpoint.EndpointControllers;
+import io.leme.controllers.endpoint.EndpointMirroringController;
+import io.leme.controllers.endpoint.EndpointSliceController;
+import io.leme.controllers.endpoint.EndpointsController;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -43,7 +45,9 @@ abstract class ProxyFixture extends ClusterFixture implements PodServers {
         run(context -> {
             SimulatedNodes.register(
                     context, new SimulationSettings(1, Duration.ZERO, 1, Optional.empty()));
-            EndpointControllers.register(context);
+            EndpointSliceController.register(context);
+            EndpointsController.register(context);
+            EndpointMirroringController.register(context);
         });
         Stream.of("a", "b", "c").forEach(name -> createPod(name, "node-1"));
     }

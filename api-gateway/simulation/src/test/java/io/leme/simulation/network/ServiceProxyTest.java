@@ -200,7 +200,7 @@ class ServiceProxyTest extends ProxyFixture {
                         context.informer(ApiKind.POD),
                         context.informer(ApiKind.NODE));
         KubeObject pod = get(ApiKind.POD, "a");
-        try (var connections = new ProxyConnections(pods, this, clock.wallTimers(), 2);
+        try (var connections = new ProxyConnections(pods, this, clock.unscaledTimers(), 2);
                 var listeners = new LoopbackListeners()) {
             ServerSocket listener =
                     listeners.open(

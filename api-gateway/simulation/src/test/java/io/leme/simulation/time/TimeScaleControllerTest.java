@@ -25,7 +25,10 @@ class TimeScaleControllerTest extends ClusterFixture {
     void theClockRunsUpToTheStoredBoundAndStopsAtEveryTimer() {
         Instant due = START.plusSeconds(1234);
         var seen = new CompletableFuture<Instant>();
-        clock.timers().schedule(due, () -> seen.complete(clock.instant()));
+        clock.timers()
+                .schedule(
+                        clock.timers().now().plus(START.until(due)),
+                        () -> seen.complete(clock.instant()));
         run(context -> TimeScaleController.register(context, thread, 1));
         assertThat(clock.offset()).isZero();
 
@@ -43,7 +46,8 @@ class TimeScaleControllerTest extends ClusterFixture {
         thread.setSpeed(604_800, Duration.ofDays(1));
         for (int tick = 0; tick < 5; tick++) {
             var passed = new CompletableFuture<Void>();
-            clock.wallTimers().schedule(START, () -> passed.complete(null));
+            clock.unscaledTimers()
+                    .schedule(clock.unscaledTimers().now(), () -> passed.complete(null));
             passed.join();
         }
         assertThat(clock.offset()).isZero();

@@ -9,7 +9,6 @@ public enum OnUnreadable {
     /// The object counts as absent. For the gateway's own copies, which must go on without it.
     SKIP,
 
-    /// A placeholder stands for the object. For the cache, which knows the previous states, so a
-    /// watch does not read them: its deletions carry only the name.
+    /// A placeholder stands for the object. For the cache and for informers.
     REPORT
 }

@@ -113,6 +113,9 @@ public record SelectionPredicate(
                 || (onUnreadable == OnUnreadable.SKIP && object.readError() != null)) {
             return false;
         }
+        if (onUnreadable == OnUnreadable.REPORT && object.readError() != null) {
+            return mayMatch(object.name());
+        }
         return labels.matches(object::label)
                 && fields.matches(field -> reading.apply(object).field(field, fieldText));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.placement.DeviceClaims;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -162,7 +163,9 @@ class DeviceAllocationTest extends DeviceFixture {
                 spec: {deviceSelector: {device: x},
                   taint: {key: broken, effect: NoExecute, timeAdded: '%s'}}
                 """
-                        .formatted(START));
+                        .formatted(START.minusSeconds(3600)));
+        // Neither the clock that dated the taint nor this one shortens the toleration.
+        stepTimeOfDay(Duration.ofHours(1));
         advanceSeconds(29);
         assertThat(get(ApiKind.POD, "tolerant").isTerminating()).isFalse();
         advanceSeconds(1);

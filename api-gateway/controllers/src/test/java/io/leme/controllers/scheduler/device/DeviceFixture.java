@@ -3,7 +3,8 @@ package io.leme.controllers.scheduler.device;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.config.GatewayFacilities;
-import io.leme.controllers.device.ResourceClaimControllers;
+import io.leme.controllers.device.DeviceTaintEvictionController;
+import io.leme.controllers.device.ResourceClaimController;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.scheduler.Scheduler;
 import io.leme.gateway.cel.DeviceSelectors;
@@ -55,7 +56,8 @@ abstract class DeviceFixture extends ClusterFixture {
                                 gateway),
                         "test");
         Scheduler.register(running);
-        ResourceClaimControllers.register(running);
+        ResourceClaimController.register(running);
+        DeviceTaintEvictionController.register(running);
         running.start();
         settle();
     }

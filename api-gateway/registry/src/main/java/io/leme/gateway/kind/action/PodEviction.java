@@ -5,7 +5,6 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
-import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
@@ -16,7 +15,6 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.Condition;
-import io.leme.machinery.view.ConditionStatus;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
 import java.time.InstantSource;
@@ -114,18 +112,11 @@ record PodEviction(Supplier<Resource> pods, Supplier<Resource> budgets, InstantS
 
     /// @param pod changed in place
     private ObjectNode withDisruptionTarget(ObjectNode pod) {
-        if (Condition.find(pod.path("status"), DISRUPTION_TARGET).isTrue()) {
-            return pod;
-        }
-        pod.withObjectProperty("status")
-                .withArrayProperty("conditions")
-                .removeIf(each -> each.path("type").asText("").equals(DISRUPTION_TARGET))
-                .addObject()
-                .put("type", DISRUPTION_TARGET)
-                .put("status", ConditionStatus.TRUE.text())
-                .put("reason", "EvictionByEvictionAPI")
-                .put("message", "Eviction API: evicting")
-                .put("lastTransitionTime", KubernetesTime.seconds(clock.instant()));
+        Condition.set(
+                pod.withObjectProperty("status"),
+                Condition.of(
+                        DISRUPTION_TARGET, true, "EvictionByEvictionAPI", "Eviction API: evicting"),
+                clock.instant());
         return pod;
     }
 

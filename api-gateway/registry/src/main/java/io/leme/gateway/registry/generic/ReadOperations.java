@@ -51,9 +51,9 @@ record ReadOperations(ResourceContext resource) {
                 resource.conversion().allToServed(page.items()));
     }
 
-    ObjectWatch watch(String namespace, ListOptions options) {
+    ObjectWatch watch(String namespace, ListOptions options, OnUnreadable onUnreadable) {
         return resource.conversion()
-                .toServed(resource.store().watch(query(namespace, options, OnUnreadable.FAIL)));
+                .toServed(resource.store().watch(query(namespace, options, onUnreadable)));
     }
 
     ObjectWatch watchStored(String namespace, ListOptions options) {

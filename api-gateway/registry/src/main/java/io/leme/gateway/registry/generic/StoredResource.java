@@ -180,7 +180,17 @@ public final class StoredResource implements Resource {
 
     @Override
     public ObjectWatch watch(String namespace, ListOptions options) {
-        return reads.watch(namespace, options);
+        return reads.watch(namespace, options, OnUnreadable.FAIL);
+    }
+
+    @Override
+    public ResourceList listWithPlaceholders(String namespace, ListOptions options) {
+        return reads.list(namespace, options, OnUnreadable.REPORT);
+    }
+
+    @Override
+    public ObjectWatch watchWithPlaceholders(String namespace, ListOptions options) {
+        return reads.watch(namespace, options, OnUnreadable.REPORT);
     }
 
     @Override

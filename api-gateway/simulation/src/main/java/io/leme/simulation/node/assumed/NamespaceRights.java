@@ -28,8 +28,10 @@ final class NamespaceRights {
     NamespaceRights(ApiClient client, String namespace) {
         this.client = client;
         this.namespace = namespace;
-        client.list(ApiKind.ROLE_BINDING, namespace, LabelSelector.EVERYTHING).forEach(this::add);
-        client.list(ApiKind.CLUSTER_ROLE_BINDING, "", LabelSelector.EVERYTHING).forEach(this::add);
+        client.listReadable(ApiKind.ROLE_BINDING, namespace, LabelSelector.EVERYTHING)
+                .forEach(this::add);
+        client.listReadable(ApiKind.CLUSTER_ROLE_BINDING, "", LabelSelector.EVERYTHING)
+                .forEach(this::add);
     }
 
     private void add(KubeObject binding) {

@@ -147,7 +147,7 @@ final class WriterSearch {
                     .map(KubeObject::spec)
                     .filter(spec -> spec.path("scope").asText("").equals("Namespaced"))
                     .flatMap(WriterSearch::storedKind)
-                    .map(kind -> client.list(kind, namespace, LabelSelector.EVERYTHING))
+                    .map(kind -> client.listReadable(kind, namespace, LabelSelector.EVERYTHING))
                     .orElse(List.of());
         } catch (ApiException _) {
             // A kind that is not served must not hide the others. The search is repeated.

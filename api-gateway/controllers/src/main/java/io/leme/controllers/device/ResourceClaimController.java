@@ -8,13 +8,13 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.placement.DeviceClaims;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Wires the controllers. Their classes are loaded when the first pod or claim needs them.
+/// Creates and releases the claims of pods. The classes for that are loaded when the first pod or
+/// claim needs them.
 ///
 /// Threads: any.
-public final class ResourceClaimControllers {
+public final class ResourceClaimController {
     private static final int WORKERS = 2;
 
     private final ControllerContext context;
@@ -23,9 +23,9 @@ public final class ResourceClaimControllers {
     private final Controller ofClaims;
     private @Nullable Syncs syncs;
 
-    private record Syncs(PodClaimSync pods, ClaimRelease release, DeviceTaintEviction eviction) {}
+    private record Syncs(PodClaimSync pods, ClaimRelease release) {}
 
-    private ResourceClaimControllers(ControllerContext context) {
+    private ResourceClaimController(ControllerContext context) {
         this.context = context;
         this.claims = context.informer(DeviceClaims.CLAIM);
         this.ofPods =
@@ -35,7 +35,7 @@ public final class ResourceClaimControllers {
 
     public static void register(ControllerContext context) {
         if (context.clientOf(PodClaimSync.ACCOUNT).discover(DeviceClaims.CLAIM).isPresent()) {
-            var controllers = new ResourceClaimControllers(context);
+            var controllers = new ResourceClaimController(context);
             context.listen(context.informer(ApiKind.POD), controllers::podChanged);
             context.listen(controllers.claims, controllers::claimChanged);
         }
@@ -58,20 +58,12 @@ public final class ResourceClaimControllers {
     }
 
     private void syncClaim(NamespacedName key) {
-        Optional<KubeObject> claim = claims.get(key);
-        if (claim.isPresent()) {
-            syncs().release().sync(claim.get());
-            syncs().eviction().sync(claim.get());
-        }
+        claims.get(key).ifPresent(claim -> syncs().release().sync(claim));
     }
 
     private synchronized Syncs syncs() {
         if (syncs == null) {
-            syncs =
-                    new Syncs(
-                            new PodClaimSync(context, ofPods),
-                            new ClaimRelease(context),
-                            new DeviceTaintEviction(context, ofClaims));
+            syncs = new Syncs(new PodClaimSync(context, ofPods), new ClaimRelease(context));
         }
         return syncs;
     }
