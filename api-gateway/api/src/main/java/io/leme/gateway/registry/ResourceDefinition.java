@@ -112,4 +112,10 @@ public record ResourceDefinition(
                 deprecation,
                 listKind);
     }
+
+    /// False for events, which the garbage collector ignores, as in Kubernetes.
+    public boolean isGarbageCollected() {
+        return !(kind().kind().equals("Event")
+                && List.of("", "events.k8s.io").contains(kind().group()));
+    }
 }

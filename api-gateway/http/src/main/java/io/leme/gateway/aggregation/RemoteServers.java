@@ -72,6 +72,13 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
         return Optional.ofNullable(byVersion.get(groupVersion));
     }
 
+    /// Whether the server of a group and version has answered, and has no resources.
+    public boolean servesNothing(GroupVersion groupVersion) {
+        return find(groupVersion)
+                .filter(each -> each.isAvailable() && each.resources().isEmpty())
+                .isPresent();
+    }
+
     /// For metrics.
     public List<StateMetrics.ApiService> states() {
         return servers.values().stream().flatMap(each -> each.state().stream()).toList();

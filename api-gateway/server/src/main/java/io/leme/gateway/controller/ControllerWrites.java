@@ -29,15 +29,19 @@ public final class ControllerWrites {
     }
 
     /// Deletes an object, unless it is gone or does not meet the preconditions in the options.
-    public static void delete(
+    ///
+    /// @return false after a conflict
+    public static boolean delete(
             Resource resource,
             RequestContext context,
             NamespacedName name,
             ApiDeleteOptions options) {
         try {
             resource.delete(context, name, options);
+            return true;
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
+            return failure.is(StatusReason.NOT_FOUND);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// Deletes events that were last observed longer ago than their time to live. Most events expire by
 /// their lease in the store. This is for those that an earlier release has written without one, and
@@ -49,6 +50,20 @@ public final class EventTtlController {
     public static PeriodicTask start(ResourceCatalog catalog, InstantSource clock, Duration ttl) {
         return PeriodicTask.start(
                 "event-expiry", PERIOD, new EventTtlController(catalog, clock, ttl)::sweep);
+    }
+
+    /// The cluster's clock without the steps by which the time of day is set ahead from now on,
+    /// which would expire all events at once.
+    public static InstantSource withoutSteps(
+            InstantSource clock, InstantSource wallClock, LongSupplier nanoTime) {
+        Instant start = wallClock.instant();
+        long startNanos = nanoTime.getAsLong();
+        return () -> {
+            Instant now = clock.instant();
+            Duration step =
+                    start.until(wallClock.instant()).minusNanos(nanoTime.getAsLong() - startNanos);
+            return step.isPositive() ? now.minus(step) : now;
+        };
     }
 
     /// Deletes the events that have expired.

@@ -13,15 +13,15 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.Backoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -115,11 +115,11 @@ public final class LocalApiServices implements AutoCloseable {
         ResourceCatalog served = wanted;
         Resource apis = ensuring.resource(RESOURCE);
         Set<String> present = new HashSet<>();
-        Set<String> left = new HashSet<>();
+        Map<String, ApiObject> left = new HashMap<>();
         for (ApiObject each : apis.listReadable("", ListOptions.ALL).items()) {
             present.add(each.meta().name());
             if (deletes && isKeptWhileServed(each)) {
-                left.add(each.meta().name());
+                left.put(each.meta().name(), each);
             }
         }
         List<GroupVersion> missing = new ArrayList<>();
@@ -130,8 +130,13 @@ public final class LocalApiServices implements AutoCloseable {
             }
         }
         missing.forEach(each -> ensuring.ensure(RESOURCE, "", object(each)));
-        left.forEach(name -> delete(apis, name));
-        return true;
+        boolean done = true;
+        for (ApiObject each : left.values()) {
+            // An add-on may be applied over the object meanwhile.
+            ApiDeleteOptions unchanged = ApiDeleteOptions.DEFAULT.at(each.resourceVersion());
+            done &= ControllerWrites.delete(apis, RequestContext.GATEWAY, each.name(), unchanged);
+        }
+        return done;
     }
 
     /// An add-on that was applied over such an object has left the label on it, and named its
@@ -139,18 +144,6 @@ public final class LocalApiServices implements AutoCloseable {
     private static boolean isKeptWhileServed(ApiObject api) {
         return api.meta().labels().getOrDefault(MANAGED, "").equals(WHILE_SERVED)
                 && !api.tree().path("spec").hasNonNull("service");
-    }
-
-    private static void delete(Resource apis, String name) {
-        try {
-            var _ =
-                    apis.delete(
-                            RequestContext.GATEWAY,
-                            new NamespacedName("", name),
-                            ApiDeleteOptions.DEFAULT);
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-        }
     }
 
     private ObjectNode object(GroupVersion served) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
 import java.time.Instant;
@@ -21,6 +22,7 @@ final class NamespaceConditionUpdater {
     private final Map<String, Integer> resources = new TreeMap<>();
     private final Map<String, Integer> finalizers = new TreeMap<>();
     private final List<String> failures = new ArrayList<>();
+    private final List<GroupVersion> undiscovered = new ArrayList<>();
 
     /// Adds the remaining objects of a kind.
     void add(GroupResource resource, List<ApiObject> objects) {
@@ -38,8 +40,13 @@ final class NamespaceConditionUpdater {
         failures.add(why);
     }
 
+    /// Adds an API whose kinds are not known.
+    void addUndiscovered(GroupVersion api) {
+        undiscovered.add(api);
+    }
+
     boolean isEmpty() {
-        return resources.isEmpty() && failures.isEmpty();
+        return resources.isEmpty() && failures.isEmpty() && undiscovered.isEmpty();
     }
 
     /// Writes the conditions into the status.
@@ -49,12 +56,7 @@ final class NamespaceConditionUpdater {
         ObjectNode status = namespace.withObjectProperty("status");
         JsonNode before = status.path("conditions");
         ArrayNode conditions = JsonNodeFactory.instance.arrayNode();
-        conditions.add(
-                Condition.of(
-                        "NamespaceDeletionDiscoveryFailure",
-                        false,
-                        "ResourcesDiscovered",
-                        "All resources successfully discovered"));
+        conditions.add(discoveryFailure());
         conditions.add(
                 Condition.of(
                         "NamespaceDeletionGroupVersionParsingFailure",
@@ -65,6 +67,17 @@ final class NamespaceConditionUpdater {
         conditions.forEach(each -> setTransitionTime((ObjectNode) each, before, now));
         status.set("conditions", conditions);
         return !conditions.equals(before);
+    }
+
+    private ObjectNode discoveryFailure() {
+        String type = "NamespaceDeletionDiscoveryFailure";
+        String failed =
+                "Discovery failed for some groups, %d failing: %s"
+                        .formatted(undiscovered.size(), undiscovered);
+        return undiscovered.isEmpty()
+                ? Condition.of(
+                        type, false, "ResourcesDiscovered", "All resources successfully discovered")
+                : Condition.of(type, true, "DiscoveryFailed", failed);
     }
 
     private ObjectNode deletionFailure() {

@@ -1,6 +1,8 @@
 package io.leme.gateway.controller;
 
+import io.leme.machinery.meta.GroupVersion;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Selects the tasks that the gateway does for namespaces; the others are left to a controller
@@ -10,7 +12,9 @@ import java.util.function.Supplier;
 ///   finalize them
 /// @param createsServiceAccounts whether to create their service account `default`
 /// @param rootAuthorities gives the CAs that are published in each namespace; empty for none
+/// @param servesNothing whether an aggregated API server is known to have no resources
 public record NamespaceControllerSettings(
         boolean finalizesNamespaces,
         boolean createsServiceAccounts,
-        Optional<Supplier<AuthorityBundle>> rootAuthorities) {}
+        Optional<Supplier<AuthorityBundle>> rootAuthorities,
+        Predicate<GroupVersion> servesNothing) {}

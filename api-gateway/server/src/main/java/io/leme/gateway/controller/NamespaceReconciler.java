@@ -7,14 +7,9 @@ import io.leme.gateway.registry.NamespaceFinalizers;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.ResourceDefinition;
-import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
-import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.security.cert.X509Certificate;
@@ -32,13 +27,11 @@ import org.slf4j.LoggerFactory;
 /// namespace` completes without them. Several gateways, and those controllers, may work at once,
 /// because every step is idempotent.
 final class NamespaceReconciler {
-    private static final RequestContext CONTROLLER =
-            RequestContext.ofController("namespace-controller");
+    static final RequestContext CONTROLLER = RequestContext.ofController("namespace-controller");
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceReconciler.class);
     static final GroupVersionResource SERVICE_ACCOUNTS =
             new GroupVersionResource("", "v1", "serviceaccounts");
-    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     static final String DEFAULT_ACCOUNT = "default";
     static final GroupVersionResource CONFIG_MAPS =
             new GroupVersionResource("", "v1", "configmaps");
@@ -134,7 +127,9 @@ final class NamespaceReconciler {
             if (!namespace.meta().isTerminating() || !held) {
                 return true;
             }
-            NamespaceConditionUpdater remains = deleteContent(name);
+            NamespaceConditionUpdater remains =
+                    new NamespaceDeletion(namespace, namespaces, catalogs.get(), settings)
+                            .deleteContent();
             updateStatus(remains.isEmpty() ? removeFinalizer(namespace) : namespace, remains);
             return remains.isEmpty();
         } catch (ApiException failure) {
@@ -148,64 +143,6 @@ final class NamespaceReconciler {
         if (remains.writeTo(updated, clock.instant())) {
             namespaces.update(
                     CONTROLLER, namespace.name(), "status", updated, ControllerWrites.OPTIONS);
-        }
-    }
-
-    /// Deletes the objects of the namespace: first its pods, and the rest once they are gone, so
-    /// that no pod runs without its network policies.
-    ///
-    /// @return the objects that are left, because they wait for their finalizers
-    private NamespaceConditionUpdater deleteContent(String namespace) {
-        NamespaceConditionUpdater remains = new NamespaceConditionUpdater();
-        ResourceCatalog catalog = catalogs.get();
-        catalog.find(PODS).ifPresent(pods -> deleteContent(namespace, pods, remains));
-        if (!remains.isEmpty()) {
-            return remains;
-        }
-        try {
-            new UnservedKinds(catalog).requireNone();
-        } catch (ApiException failure) {
-            remains.addFailure(failure.status().message());
-        }
-        for (Resource resource : catalog.all()) {
-            ResourceDefinition definition = resource.definition();
-            if (definition.namespaced()
-                    && definition.verbs().containsAll(List.of("list", "delete"))) {
-                deleteContent(namespace, resource, remains);
-            }
-        }
-        return remains;
-    }
-
-    /// A kind whose objects can't be read, because no webhook converts them, does not block the
-    /// others.
-    private static void deleteContent(
-            String namespace, Resource resource, NamespaceConditionUpdater remains) {
-        GroupResource kind = resource.definition().resource().groupResource();
-        try {
-            deleteAll(namespace, resource);
-
-            remains.add(kind, resource.list(namespace, ListOptions.ALL).items());
-        } catch (ApiException failure) {
-            LOG.info(
-                    "Namespace {} still contains {}: {}",
-                    namespace,
-                    kind,
-                    failure.status().message());
-            remains.addFailure(failure.status().message());
-        }
-    }
-
-    /// A value that can't be read holds up the namespace, but not its other objects.
-    private static void deleteAll(String namespace, Resource resource) {
-        try {
-            resource.deleteCollection(
-                    CONTROLLER, namespace, ListOptions.ALL, ApiDeleteOptions.BACKGROUND);
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.STORAGE_READ_ERROR);
-            for (ApiObject each : resource.listReadable(namespace, ListOptions.ALL).items()) {
-                resource.delete(CONTROLLER, each.name(), ApiDeleteOptions.BACKGROUND);
-            }
         }
     }
 

@@ -23,38 +23,43 @@ import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Removes the finalizers of deleted storage objects that are not in use. Those in use are checked
-/// again at least every second.
+/// Keeps the finalizers on storage objects, and removes them from deleted ones that are not in use.
+/// Those in use are checked again at least every second.
 ///
-/// Threads. One follows each protected kind; one releases. The controllers of
-/// kube-controller-manager may do the same beside it.
+/// Threads. One follows each protected kind; workers write. The controllers of
+/// kube-controller-manager may do the same beside them.
 public final class StorageProtectionController implements AutoCloseable {
     private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(1));
+    private static final int WORKERS = 2;
 
-    private final WorkQueue<HeldObject> held;
+    private final WorkQueue<ProtectedObject> queue;
     private final List<ResourceInformer> informers = new ArrayList<>();
 
-    /// A deleted object that has its finalizer.
-    private record HeldObject(GroupVersionResource type, NamespacedName name) {}
+    private record ProtectedObject(GroupVersionResource type, NamespacedName name) {}
 
     private StorageProtectionController(ResourceCatalog catalog) {
         var reconciler = new StorageProtectionReconciler(catalog);
-        this.held =
+        this.queue =
                 new WorkQueue<>(
                         QueueThreads.platform("storage-protection"),
-                        1,
+                        WORKERS,
                         BACKOFF,
-                        object -> reconciler.release(object.type(), object.name()));
+                        object -> reconciler.reconcile(object.type(), object.name()));
     }
 
-    public static StorageProtectionController start(ResourceCatalog catalog) {
+    /// @param enabled selects the protected resources by their plural
+    public static StorageProtectionController start(
+            ResourceCatalog catalog, Predicate<String> enabled) {
         var controller = new StorageProtectionController(catalog);
         for (GroupVersionResource type : StorageProtectionReconciler.PROTECTED) {
-            controller.informers.add(
-                    ResourceInformer.start(
-                            catalog.find(type).orElseThrow(), controller.listener(type)));
+            if (enabled.test(type.resource())) {
+                controller.informers.add(
+                        ResourceInformer.start(
+                                catalog.find(type).orElseThrow(), controller.listener(type)));
+            }
         }
         return controller;
     }
@@ -63,14 +68,14 @@ public final class StorageProtectionController implements AutoCloseable {
         return new ResourceInformer.Listener() {
             @Override
             public void put(NamespacedName name, ObjectNode object) {
-                if (StorageProtectionReconciler.isHeld(type.groupResource(), object)) {
-                    held.add(new HeldObject(type, name));
+                if (StorageProtectionReconciler.isDue(type.groupResource(), object)) {
+                    queue.add(new ProtectedObject(type, name));
                 }
             }
 
             @Override
             public void remove(NamespacedName name) {
-                held.remove(new HeldObject(type, name));
+                queue.remove(new ProtectedObject(type, name));
             }
         };
     }
@@ -78,7 +83,7 @@ public final class StorageProtectionController implements AutoCloseable {
     @Override
     public void close() {
         informers.forEach(ResourceInformer::close);
-        held.close();
+        queue.close();
     }
 
     /// Lets deleted volume claims, volumes and volume attributes classes go as soon as nothing uses
@@ -97,35 +102,38 @@ public final class StorageProtectionController implements AutoCloseable {
         /// The protected kinds.
         static final List<GroupVersionResource> PROTECTED = List.of(CLAIMS, VOLUMES, CLASSES);
 
-        /// Whether an object is deleted and still has the finalizer of its kind.
-        static boolean isHeld(GroupResource resource, ObjectNode object) {
+        /// Whether an object is deleted and has the finalizer of its kind, or lives without it.
+        static boolean isDue(GroupResource resource, ObjectNode object) {
             ObjectMeta meta = ObjectMeta.of(object);
-            return meta.isTerminating() && meta.finalizers().contains(finalizer(resource));
+            return meta.isTerminating() == meta.finalizers().contains(finalizer(resource));
         }
 
         private static String finalizer(GroupResource resource) {
             return StorageProtection.FINALIZERS.getOrDefault(resource, "");
         }
 
-        /// Removes the finalizer from an object that is not in use.
+        /// Adds or removes the finalizer. The write fails if the object has changed since it was
+        /// judged.
         ///
         /// @return whether there is nothing left to do
-        boolean release(GroupVersionResource type, NamespacedName name) {
+        boolean reconcile(GroupVersionResource type, NamespacedName name) {
             Resource resource = catalog.find(type).orElseThrow();
             try {
-                ObjectNode object = resource.get(name, "").tree();
-                if (!isHeld(type.groupResource(), object)) {
+                ObjectNode object = resource.get(name, "").copy();
+                if (!isDue(type.groupResource(), object)) {
                     return true;
                 }
-                if (isUsed(type, name, object)) {
+                ObjectMeta meta = ObjectMeta.of(object);
+                List<String> finalizers = new ArrayList<>(meta.finalizers());
+                if (!meta.isTerminating()) {
+                    finalizers.add(finalizer(type.groupResource()));
+                } else if (isUsed(type, name, object)) {
                     return false;
+                } else {
+                    finalizers.removeIf(finalizer(type.groupResource())::equals);
                 }
-                resource.patch(
-                        CONTEXT,
-                        name,
-                        "",
-                        current -> withoutFinalizer(type.groupResource(), current),
-                        ControllerWrites.OPTIONS);
+                meta.setFinalizers(finalizers);
+                resource.update(CONTEXT, name, "", object, ControllerWrites.OPTIONS);
                 return true;
             } catch (ApiException failure) {
                 failure.throwUnless(StatusReason.NOT_FOUND);
@@ -133,20 +141,10 @@ public final class StorageProtectionController implements AutoCloseable {
             }
         }
 
-        private static ObjectNode withoutFinalizer(GroupResource resource, ObjectNode current) {
-            ObjectNode released = current.deepCopy();
-            ObjectMeta meta = ObjectMeta.of(released);
-            meta.setFinalizers(
-                    meta.finalizers().stream()
-                            .filter(each -> !each.equals(finalizer(resource)))
-                            .toList());
-            return released;
-        }
-
         private boolean isUsed(GroupVersionResource type, NamespacedName name, ObjectNode object) {
             if (type.equals(CLAIMS)) {
                 return all(PODS, name.namespace())
-                        .anyMatch(pod -> usesClaim(new PodView(pod), name.name()));
+                        .anyMatch(pod -> usesClaim(pod, ObjectMeta.of(object)));
             }
             if (type.equals(VOLUMES)) {
                 return new VolumeView(object).is(VolumePhase.BOUND);
@@ -171,8 +169,30 @@ public final class StorageProtectionController implements AutoCloseable {
 
         /// Pods use volumes from when they have a node until they are deleted, also after their
         /// end.
-        private static boolean usesClaim(PodView pod, String claim) {
-            return pod.isScheduled() && pod.claimNames().anyMatch(claim::equals);
+        private static boolean usesClaim(ObjectNode object, ObjectMeta claim) {
+            var pod = new PodView(object);
+            return pod.isScheduled()
+                    && pod.volumes()
+                            .valueStream()
+                            .filter(volume ->
+                                    pod.claimName(volume).filter(claim.name()::equals).isPresent())
+                            .anyMatch(volume ->
+                                    !volume.hasNonNull("ephemeral")
+                                            || usesEphemeral(ObjectMeta.of(object), claim));
+        }
+
+        /// A pod that has shut down no longer uses its own claim, for which it may be waiting.
+        private static boolean usesEphemeral(ObjectMeta pod, ObjectMeta claim) {
+            boolean shutDown =
+                    pod.isTerminating()
+                            && pod.metadata().path("deletionGracePeriodSeconds").asLong(-1) == 0;
+            return !shutDown
+                    && claim.metadata()
+                            .path("ownerReferences")
+                            .valueStream()
+                            .anyMatch(owner ->
+                                    owner.path("controller").asBoolean()
+                                            && owner.path("uid").asText().equals(pod.uid()));
         }
 
         private static boolean usesClass(ObjectNode user, String name) {

@@ -136,8 +136,8 @@ record ControllerStage(
             // A controller that does not know a kind would count none of its objects, and leave
             // them in a deleted namespace.
             serveCustomKinds();
-            startControllers();
             RemoteServers remote = closer.add(remoteServers());
+            startControllers(remote);
             if (activity.callsServers()) {
                 deciding.add(followApiServices(remote));
             }
@@ -206,7 +206,7 @@ record ControllerStage(
             local.ifPresent(each -> each.follow(catalog::registered));
         }
 
-        private void startControllers() {
+        private void startControllers(RemoteServers remote) {
             if (enabled.contains(BuiltInController.QUOTAS)) {
                 access.quotas().start();
             }
@@ -215,15 +215,16 @@ record ControllerStage(
             ServedCatalog catalog = registry.catalog();
             Duration eventTtl = settings.storage().eventTtl();
             if (activity.maintains() && eventTtl.isPositive()) {
-                closer.add(EventTtlController.start(builtIn(), clock, eventTtl));
+                InstantSource steady = EventTtlController.withoutSteps(clock, wallClock, nanoTime);
+                closer.add(EventTtlController.start(builtIn(), steady, eventTtl));
             }
             if (activity.maintains()) {
-                startNamespacesAndAuthorities(clock);
+                startNamespacesAndAuthorities(clock, remote);
             }
             if (withoutControllers) {
                 return;
             }
-            closer.add(StorageProtectionController.start(builtIn()));
+            closer.add(StorageProtectionController.start(builtIn(), _ -> true));
             closer.add(ReadyNodeController.start(builtIn()));
             if (enabled.contains(BuiltInController.POLICY_STATUS)) {
                 closer.add(PolicyStatusController.start(catalog, shared.schemas()));
@@ -231,7 +232,7 @@ record ControllerStage(
         }
 
         /// Also tells pods and aggregated API servers how to verify the gateway and its callers.
-        private void startNamespacesAndAuthorities(InstantSource clock) {
+        private void startNamespacesAndAuthorities(InstantSource clock, RemoteServers remote) {
             var authorities = new AuthorityPublisher(builtIn(), trust, wallClock, nanoTime);
             Optional<NamespaceController> namespaces =
                     withoutControllers
@@ -240,7 +241,7 @@ record ControllerStage(
                                     closer.add(
                                             NamespaceController.start(
                                                     registry.catalog(),
-                                                    namespaceSettings(authorities::root),
+                                                    namespaceSettings(authorities::root, remote),
                                                     NamespaceController.DELETION_DELAY,
                                                     clock)));
             Runnable onChange = () -> namespaces.ifPresent(NamespaceController::resync);
@@ -251,13 +252,15 @@ record ControllerStage(
                             () -> authorities.sync(onChange)));
         }
 
-        private NamespaceControllerSettings namespaceSettings(Supplier<AuthorityBundle> root) {
+        private NamespaceControllerSettings namespaceSettings(
+                Supplier<AuthorityBundle> root, RemoteServers remote) {
             return new NamespaceControllerSettings(
                     enabled.contains(BuiltInController.NAMESPACE),
                     enabled.contains(BuiltInController.SERVICE_ACCOUNT),
                     trust.rootAuthority()
                             .filter(_ -> enabled.contains(BuiltInController.ROOT_AUTHORITY))
-                            .map(_ -> root));
+                            .map(_ -> root),
+                    api -> !activity.callsServers() || remote.servesNothing(api));
         }
 
         private RemoteServers remoteServers() {

@@ -23,6 +23,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class EventTtlControllerTest {
@@ -52,6 +54,23 @@ class EventTtlControllerTest {
 
         sweepAt(START.plus(Duration.ofMinutes(61)));
         assertThat(names()).containsExactly("told-again");
+    }
+
+    @Test
+    void aClockThatIsSetAheadExpiresNothing() {
+        new SystemObjectsBootstrap(catalog).run();
+        create("young", START);
+        var time = new AtomicReference<>(START);
+        var nanos = new AtomicLong();
+        InstantSource steady = EventTtlController.withoutSteps(time::get, time::get, nanos::get);
+
+        time.set(START.plus(Duration.ofDays(1)));
+        sweepAt(steady.instant());
+        assertThat(names()).containsExactly("young");
+
+        nanos.set(Duration.ofMinutes(61).toNanos());
+        sweepAt(steady.instant());
+        assertThat(names()).isEmpty();
     }
 
     private void sweepAt(Instant time) {

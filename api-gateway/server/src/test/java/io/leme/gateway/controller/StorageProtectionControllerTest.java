@@ -2,6 +2,7 @@ package io.leme.gateway.controller;
 
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.plugin.StorageProtection;
@@ -12,6 +13,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.ResourceDependencies;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -20,7 +22,9 @@ import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,26 +51,70 @@ class StorageProtectionControllerTest extends EngineFixture {
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '"',
-            value = {
-                "'nodeName':'n','volumes':[{'name':'v','persistentVolumeClaim':"
-                        + "{'claimName':'p-v'}}]|true",
-                "'volumes':[{'name':'v','persistentVolumeClaim':{'claimName':'p-v'}}]|false",
-                "'nodeName':'n','volumes':[{'name':'v','persistentVolumeClaim':{'claimName':'o'}}]"
-                        + "|false",
-                "'nodeName':'n','volumes':[{'name':'v','ephemeral':{'volumeClaimTemplate':{'spec':"
-                        + "{'accessModes':['ReadWriteOnce'],"
-                        + "'resources':{'requests':{'storage':'1Gi'}}}}}}]|true"
-            })
-    void aDeletedClaimStaysWhileAPodOnANodeHasIt(String spec, boolean used) {
-        create(claims, CLAIM.formatted("p-v", ""));
-        create(
-                pods,
-                "{'metadata':{'name':'p'},'spec':{'containers':[{'name':'a','image':'i'}],%s}}"
-                        .formatted(spec));
+            textBlock =
+                    """
+                    # node | volume | owns the claim | grace period | used
+                    n | p-v | false | | true
+                    n | p-v | true | 0 | true
+                    "" | p-v | false | | false
+                    n | other | false | | false
+                    n | ephemeral | true | | true
+                    n | ephemeral | true | 30 | true
+                    n | ephemeral | true | 0 | false
+                    n | ephemeral | false | | false
+                    """)
+    void aDeletedClaimStaysWhileAPodOnANodeUsesIt(
+            String node, String volume, boolean owns, @Nullable Long grace, boolean used) {
+        String source =
+                volume.equals("ephemeral")
+                        ? "'ephemeral':{'volumeClaimTemplate':{'spec':%s}}"
+                                .formatted(tree(CLAIM.formatted("", "")).path("spec"))
+                        : "'persistentVolumeClaim':{'claimName':'%s'}".formatted(volume);
+        ApiObject pod =
+                create(
+                        pods,
+                        """
+                        {'metadata':{'name':'p','finalizers':['foregroundDeletion']},
+                         'spec':{'containers':[{'name':'a','image':'i'}],
+                           'nodeName':'%s','volumes':[{'name':'v',%s}]}}
+                        """
+                                .formatted(node, source));
+        var claim = tree(CLAIM.formatted("p-v", ""));
+        claim.withArray("/metadata/ownerReferences")
+                .add(
+                        tree("{'apiVersion':'v1','kind':'Pod','name':'p','controller':true}")
+                                .put("uid", owns ? pod.meta().uid() : "other"));
+        create(claims, claim.toString());
+        if (grace != null) {
+            pods.delete(
+                    RequestContext.GATEWAY,
+                    pod.name(),
+                    new ApiDeleteOptions(false, "", "", Optional.of(grace), Optional.empty()));
+        }
         delete(claims, "default", "p-v");
 
         assertThat(release(claims, "default", "p-v")).isEqualTo(!used);
         assertThat(names(claims)).hasSize(used ? 1 : 0);
+    }
+
+    @Test
+    void aDeletedClaimStaysWhileAPodOfItsNamespaceIsUnreadable() {
+        create(claims, CLAIM.formatted("a", ""));
+        keys.put("/registry/pods/default/damaged", new byte[] {1}, 0);
+        delete(claims, "default", "a");
+
+        assertThatThrownBy(() -> release(claims, "default", "a")).hasMessageContaining("damaged");
+        assertThat(names(claims)).containsExactly("a");
+    }
+
+    @Test
+    void aClaimWithoutItsFinalizerGetsIt() {
+        ApiObject claim = create(resource("", "persistentvolumeclaims"), CLAIM.formatted("a", ""));
+        assertThat(claim.meta().finalizers()).isEmpty();
+
+        try (var _ = StorageProtectionController.start(guarded, _ -> true)) {
+            eventually(() -> !claims.get(claim.name(), "").meta().finalizers().isEmpty());
+        }
     }
 
     @Test
@@ -102,7 +150,7 @@ class StorageProtectionControllerTest extends EngineFixture {
 
     @Test
     void anUnusedClaimIsGoneSoonAfterItsDeletion() {
-        try (var _ = StorageProtectionController.start(guarded)) {
+        try (var _ = StorageProtectionController.start(guarded, _ -> true)) {
             create(claims, CLAIM.formatted("a", ""));
             delete(claims, "default", "a");
 
@@ -111,7 +159,7 @@ class StorageProtectionControllerTest extends EngineFixture {
     }
 
     private boolean release(Resource resource, String namespace, String name) {
-        return reconciler.release(
+        return reconciler.reconcile(
                 resource.definition().resource(), new NamespacedName(namespace, name));
     }
 

@@ -44,7 +44,7 @@ class NamespacesTest extends EngineFixture {
         var keys = PkiDirectory.open(folder, InstantSource.fixed(NOW), new SecureRandom());
         var bundle =
                 new AuthorityBundle(PemFiles.certificates(keys.authorityCertificate()), Set.of());
-        chores = new NamespaceControllerSettings(true, true, Optional.of(() -> bundle));
+        chores = new NamespaceControllerSettings(true, true, Optional.of(() -> bundle), _ -> false);
     }
 
     @Test

@@ -33,6 +33,8 @@ public record CustomResourceDefinitionCondition(
     static final CustomResourceDefinitionCondition DELETION_COMPLETED =
             terminating(false, "InstanceDeletionCompleted", "removed all instances");
 
+    static final CustomResourceDefinitionCondition NEVER_ESTABLISHED =
+            terminating(false, "NeverEstablished", "resource was never established");
     static final CustomResourceDefinitionCondition OVERLAPPING =
             terminating(
                     false,

@@ -112,6 +112,10 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
             var _ = update(definition, CustomResourceDefinitionCondition.OVERLAPPING, true);
             return;
         }
+        if (DefinitionNames.isRefused(current.get().tree())) {
+            var _ = update(definition, CustomResourceDefinitionCondition.NEVER_ESTABLISHED, true);
+            return;
+        }
         var deletion =
                 new CustomResourceDeletion(
                         objects.apply(current.get()), () -> isPresent(definition));

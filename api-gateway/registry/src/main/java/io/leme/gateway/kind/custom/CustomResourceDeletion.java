@@ -51,7 +51,11 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     ///   are deleted nevertheless
     void run() throws InterruptedException {
         while (true) {
-            ResourceList listed = objects.list("", ListOptions.ALL);
+            ResourceList listed = objects.listReadable("", ListOptions.ALL);
+            if (listed.items().isEmpty()) {
+                // A value that can't be read holds up the definition, but not its other objects.
+                listed = objects.list("", ListOptions.ALL);
+            }
             // Another gateway may have removed the definition, and a user defined the name again.
             // The listed objects belong to this definition only if it is still there after the
             // list.
@@ -65,7 +69,8 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     /// Whether the error is about an object, and not about the store.
     static boolean isRefusal(RuntimeException failure) {
         return failure instanceof ApiException refusal
-                && refusal.status().code() < SERVER_ERRORS
+                && (refusal.status().code() < SERVER_ERRORS
+                        || refusal.is(StatusReason.STORAGE_READ_ERROR))
                 && !refusal.is(StatusReason.TOO_MANY_REQUESTS);
     }
 

@@ -99,7 +99,7 @@ record DeleteOperation(ResourceContext resource) {
         if (!again) {
             resource.strategy().prepareForDelete(object);
         }
-        propagation(options, again)
+        propagation(options, meta)
                 .ifPresent(policy -> meta.setFinalizers(finalizers(meta, policy)));
         boolean hasFinalizers = resource.strategy().waitsForFinalizers(object);
         boolean atOnce = !hasFinalizers && seconds == 0;
@@ -119,10 +119,18 @@ record DeleteOperation(ResourceContext resource) {
                 : new Decision.Write(object);
     }
 
-    private Optional<PropagationPolicy> propagation(ApiDeleteOptions options, boolean again) {
-        return options.propagation().isPresent() || again || !resource.strategy().orphansByDefault()
-                ? options.propagation()
-                : Optional.of(PropagationPolicy.ORPHAN);
+    /// The request comes first, then the finalizers of the object, then the default of its kind.
+    ///
+    /// @return empty to leave the finalizers as they are
+    private Optional<PropagationPolicy> propagation(ApiDeleteOptions options, ObjectMeta meta) {
+        if (!resource.definition().isGarbageCollected()) {
+            return Optional.of(PropagationPolicy.BACKGROUND);
+        }
+        return options.propagation().isEmpty()
+                        && resource.strategy().orphansByDefault()
+                        && !meta.finalizers().contains(FOREGROUND)
+                ? Optional.of(PropagationPolicy.ORPHAN)
+                : options.propagation();
     }
 
     /// The grace period that the object was deleted with; 0 when it is not terminating.

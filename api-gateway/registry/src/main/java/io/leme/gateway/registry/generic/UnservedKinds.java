@@ -3,6 +3,7 @@ package io.leme.gateway.registry.generic;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
@@ -34,6 +35,18 @@ public record UnservedKinds(ResourceCatalog catalog) {
                 requireInactive(definition);
             }
         }
+    }
+
+    /// The groups and versions of aggregated API servers of which the catalog has no resource.
+    public List<GroupVersion> aggregatedApis() {
+        return all(API_SERVICES).stream()
+                .map(each -> each.view().path("spec"))
+                .filter(spec -> spec.hasNonNull("service"))
+                .map(spec ->
+                        new GroupVersion(
+                                spec.path("group").asText(), spec.path("version").asText()))
+                .filter(each -> catalog.of(each).isEmpty())
+                .toList();
     }
 
     /// @param missing a resource that the catalog lacks

@@ -190,6 +190,40 @@ class CustomResourceDefinitionFinalizerTest extends CustomResourceDefinitionFixt
         assertNothingComesBack();
     }
 
+    @Test
+    void anUnreadableObjectHoldsUpItsDefinitionButNoOtherObject() {
+        Gateway gateway = new Gateway(NO_ADMISSION);
+        define();
+        Resource boats = gateway.boats();
+        create(boats, "{'metadata':{'name':'one'}}");
+        keys.put("/registry/a.example/boats/default/damaged", new byte[] {1}, 0);
+
+        deleteDefinition();
+
+        eventually(() -> terminating().contains("default/damaged"));
+        assertThat(boats.listReadable("", ListOptions.ALL).items()).isEmpty();
+    }
+
+    @Test
+    void aDefinitionThatWasNeverEstablishedDeletesNothing() {
+        Gateway gateway = new Gateway(NO_ADMISSION);
+        define("barges", "a.example", "v1");
+        eventually(() ->
+                definitions
+                        .get(name("", "barges.a.example"), "")
+                        .tree()
+                        .toString()
+                        .contains("InitialNamesAccepted"));
+        define();
+        eventually(() -> DefinitionNames.isRefused(definitions.get(DEFINITION, "").tree()));
+        change(definitions, DEFINITION, "", meta -> addFinalizer(meta, "x.y/keep"));
+
+        deleteDefinition();
+
+        eventually(() -> terminating().startsWith("False NeverEstablished"));
+        assertThat(gateway.served()).isEmpty();
+    }
+
     /// Returns false while the gateway still serves the former definition.
     private boolean canCreateHeld(Gateway gateway) {
         try {

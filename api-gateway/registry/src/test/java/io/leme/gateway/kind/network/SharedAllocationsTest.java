@@ -212,6 +212,20 @@ class SharedAllocationsTest extends ServiceFixture {
     }
 
     @Test
+    void anUnreadableAddressKeepsNoOtherFromBeingRepaired() {
+        writeAsOther("a", "10.0.0.7", FIRST, "one");
+        writeAsOther("b", "10.0.0.8", FIRST + 1, "two");
+        remove(ADDRESSES + "10.0.0.7");
+        remove(ADDRESSES + "10.0.0.8");
+        keys.put(ADDRESSES + "10.0.0.7", new byte[] {1}, 0);
+
+        assertThatThrownBy(gateway::repair).hasMessageContaining("10.0.0.7");
+
+        assertThat(stored(ADDRESSES + "10.0.0.8")).isPresent();
+        assertThat(bits()).containsExactly(FIRST, FIRST + 1);
+    }
+
+    @Test
     void aChangedRangeKeepsThePortsOfServices() {
         markBits();
         gateway.create("a", nodePort(FIRST + 2));

@@ -67,7 +67,7 @@ public final class IdentityLease {
     public List<String> mismatches(KeyFingerprints keys) {
         List<String> found = new ArrayList<>();
         for (ApiObject lease :
-                object.map(each -> each.resource().list(NAMESPACE, ListOptions.ALL).items())
+                object.map(each -> each.resource().listReadable(NAMESPACE, ListOptions.ALL).items())
                         .orElse(List.of())) {
             if (!isExpired(lease.tree().path("spec"))) {
                 String other =
@@ -85,7 +85,8 @@ public final class IdentityLease {
     public void collectGarbage() {
         object.map(SystemObject::resource)
                 .ifPresent(leases -> {
-                    for (ApiObject lease : leases.list(NAMESPACE, ListOptions.ALL).items()) {
+                    for (ApiObject lease :
+                            leases.listReadable(NAMESPACE, ListOptions.ALL).items()) {
                         if (StoreSharing.IDENTITY.equals(lease.label(StoreSharing.IDENTITY_LABEL))
                                 && isExpired(lease.tree().path("spec"))) {
                             new SystemObject(leases, lease.name()).delete(lease.tree());

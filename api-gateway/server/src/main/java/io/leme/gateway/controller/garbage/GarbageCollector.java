@@ -1,11 +1,13 @@
 package io.leme.gateway.controller.garbage;
 
+import io.leme.gateway.controller.garbage.GarbageCollectorClient.OwnerState;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceReflector;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.text.TextTree;
+import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
@@ -27,32 +29,35 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Follows the metadata of all objects and deletes dependents whose owners are gone.
 ///
 /// Threads. One monitor per resource changes the graph, and queues the objects that this concerns.
-/// One worker deletes or releases them. The collector's lock guards the graph, and is never held
-/// during a request.
+/// Workers delete or release them. The work on a key writes only that object, so that none holds up
+/// another. The collector's lock guards the graph, and is never held during a request.
 public final class GarbageCollector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
-    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(1));
+    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(10));
+    private static final int WORKERS = 2;
 
     private final GarbageCollectorClient client = new GarbageCollectorClient();
     private final OwnerGraph graph = new OwnerGraph();
     private final Map<GroupResource, ResourceMonitor> monitors = new HashMap<>();
 
-    /// The monitors whose initial list is not complete.
-    private final Set<ResourceMonitor> unsynced = new HashSet<>();
+    /// The kinds whose initial list is not complete.
+    private final Set<GroupKind> unsynced = new HashSet<>();
 
     /// Holds uids of the graph.
     private final WorkQueue<String> queue =
-            new WorkQueue<>(QueueThreads.platform("garbage-collector"), 1, BACKOFF, this::collect);
+            new WorkQueue<>(
+                    QueueThreads.platform("garbage-collector"), WORKERS, BACKOFF, this::collect);
 
     private final Predicate<String> hasUnreadable;
 
-    /// The uids of owners whose dependents were not all known when they were to be orphaned.
+    /// The uids of owners whose dependents were not all known when they were to be released.
     private final Set<String> delayed = ConcurrentHashMap.newKeySet();
 
     private GarbageCollector(Predicate<String> hasUnreadable) {
@@ -74,8 +79,7 @@ public final class GarbageCollector implements AutoCloseable {
         client.setCatalog(catalog);
         Map<GroupResource, Resource> wanted = new LinkedHashMap<>();
         for (Resource resource : catalog.all()) {
-            boolean stored = resource.definition().verbs().contains("watch");
-            if (stored && !resource.definition().kind().kind().equals("Event")) {
+            if (GarbageCollectorClient.isCollected(resource)) {
                 wanted.putIfAbsent(resource.definition().resource().groupResource(), resource);
             }
         }
@@ -89,7 +93,7 @@ public final class GarbageCollector implements AutoCloseable {
         wanted.forEach((name, resource) -> {
             var monitor = new ResourceMonitor(resource, this);
             monitors.put(name, monitor);
-            unsynced.add(monitor);
+            unsynced.add(monitor.groupKind());
             monitor.start();
         });
     }
@@ -109,13 +113,16 @@ public final class GarbageCollector implements AutoCloseable {
             remove(node.uid());
             return;
         }
-        List<OwnerGraphNode.Owner> before =
-                graph.find(node.uid()).map(OwnerGraphNode::owners).orElse(List.of());
+        OwnerGraphNode before = graph.find(node.uid()).orElse(null);
         graph.put(node);
         enqueue(node.uid());
+        if (node.awaitsDependents()
+                && (before == null || !before.terminating() || before.policy() != node.policy())) {
+            graph.dependentsOf(node.uid()).forEach(each -> enqueue(each.uid()));
+        }
         // An owner whose reference was removed or changed may have nothing left to wait for.
-        if (!before.equals(node.owners())) {
-            before.forEach(owner -> enqueue(owner.uid()));
+        if (before != null && !before.owners().equals(node.owners())) {
+            before.owners().forEach(owner -> enqueue(owner.uid()));
         }
     }
 
@@ -125,8 +132,8 @@ public final class GarbageCollector implements AutoCloseable {
             Set<String> missing = graph.of(monitor.resource());
             missing.removeAll(uids);
             missing.forEach(this::remove);
-            if (unsynced.remove(monitor) && unsynced.isEmpty()) {
-                graph.candidates().forEach(each -> queue.add(each.uid()));
+            if (unsynced.remove(monitor.groupKind())) {
+                graph.candidates().forEach(each -> enqueue(each.uid()));
             }
         }
     }
@@ -143,39 +150,53 @@ public final class GarbageCollector implements AutoCloseable {
         graph.dependentsOf(uid).forEach(each -> enqueue(each.uid()));
     }
 
-    private synchronized void enqueue(String uid) {
-        if (graph.find(uid).filter(node -> !graph.isSettled(node)).isPresent()) {
+    private void enqueue(String uid) {
+        if (due(uid).isPresent()) {
             queue.add(uid);
         }
     }
 
-    /// Empty until the initial lists of all resources are complete.
-    private synchronized Optional<OwnerGraph.Family> familyOf(String uid) {
-        return unsynced.isEmpty() ? graph.find(uid).map(graph::familyOf) : Optional.empty();
+    /// Empty if the object needs no work. Its owners are not looked up one by one while their kinds
+    /// are still being listed.
+    private synchronized Optional<OwnerGraphNode> due(String uid) {
+        return graph.find(uid)
+                .filter(node -> !graph.isSettled(node))
+                .filter(node ->
+                        node.owners().stream()
+                                .noneMatch(owner -> unsynced.contains(owner.groupKind())));
     }
 
-    /// Deletes or releases one object if necessary.
+    private synchronized <T> T locked(Supplier<T> read) {
+        return read.get();
+    }
+
     private boolean collect(String uid) {
-        return familyOf(uid).map(this::collect).orElse(true);
+        return due(uid).map(this::collect).orElse(true);
     }
 
-    private boolean collect(OwnerGraph.Family family) {
-        OwnerGraphNode node = family.node();
-        if (node.collectorFinalizers().contains(OwnerGraphNode.ORPHAN)) {
-            return orphan(node, family.dependents());
+    private boolean collect(OwnerGraphNode node) {
+        for (OwnerGraphNode.Owner owner : node.owners()) {
+            if (locked(() -> graph.find(owner.uid()))
+                    .filter(OwnerGraphNode::isOrphaning)
+                    .isPresent()) {
+                client.removeOwnerReference(node, owner.uid());
+                return true;
+            }
         }
-        if (!node.collectorFinalizers().isEmpty()) {
-            awaitDependents(node, family.dependents());
-        } else if (!node.owners().isEmpty()) {
-            deleteUnlessOwned(family);
+        if (node.awaitsDependents()) {
+            return release(node);
         }
-        return true;
+        // A second delete could change the policy of the first.
+        return node.terminating() || deleteUnlessOwned(node);
     }
 
-    /// Removes the references to an owner, and then lets it go. It waits while a possible dependent
-    /// can't be read, which would be deleted as soon as it is readable. After that the dependents
-    /// are listed, because the graph learns of them later than the caches.
-    private boolean orphan(OwnerGraphNode owner, List<OwnerGraphNode> known) {
+    /// Lets an owner go when no dependent blocks it. It waits while a possible dependent can't be
+    /// read. After that the dependents are listed, because the graph learns of them later than the
+    /// caches.
+    private boolean release(OwnerGraphNode owner) {
+        if (isBlocked(owner)) {
+            return true;
+        }
         if (hasUnreadable.test(owner.name().namespace()) || !client.knowsAllKinds()) {
             if (delayed.add(owner.uid())) {
                 LOG.warn(
@@ -184,49 +205,58 @@ public final class GarbageCollector implements AutoCloseable {
             }
             return false;
         }
-        List<OwnerGraphNode> dependents =
-                delayed.contains(owner.uid()) ? client.listDependents(owner) : known;
-        dependents.forEach(each -> client.removeOwnerReference(each, owner.uid()));
-        client.removeFinalizer(owner, OwnerGraphNode.ORPHAN);
+        // The graph is asked again, because a kind may have been added meanwhile.
+        if (isBlocked(owner) || (delayed.contains(owner.uid()) && client.isBlocked(owner))) {
+            return false;
+        }
+        client.removeFinalizer(
+                owner, owner.isOrphaning() ? OwnerGraphNode.ORPHAN : OwnerGraphNode.FOREGROUND);
         return true;
     }
 
-    /// Handles an object that is deleted in the foreground: the dependents that block it go first.
-    private void awaitDependents(OwnerGraphNode node, List<OwnerGraphNode> dependents) {
-        if (dependents.stream().noneMatch(each -> each.blocks(node.uid()))) {
-            client.removeFinalizer(node, OwnerGraphNode.FOREGROUND);
-        }
-        // Held dependents are processed by their own events. In a cycle this would never end.
-        dependents.stream()
-                .filter(each -> each.collectorFinalizers().isEmpty())
-                .forEach(each -> enqueue(each.uid()));
+    private synchronized boolean isBlocked(OwnerGraphNode owner) {
+        return !unsynced.isEmpty()
+                || graph.dependentsOf(owner.uid()).anyMatch(each -> each.blocks(owner));
     }
 
     /// Deletes an object whose owners are all gone, or wait for it. If one owner stays, the object
     /// only loses its references to the others.
-    private void deleteUnlessOwned(OwnerGraph.Family family) {
-        OwnerGraphNode node = family.node();
-        boolean ownerIsDeleting = false;
+    ///
+    /// @return false if the object stays, because no watch may ever report an owner that the graph
+    ///   lacks
+    private boolean deleteUnlessOwned(OwnerGraphNode node) {
+        boolean awaited = false;
         List<String> leaving = new ArrayList<>();
         for (OwnerGraphNode.Owner owner : node.owners()) {
-            OwnerGraphNode known = family.owners().get(owner);
-            if (known == null ? !client.exists(owner, node) : known.isForegroundDeleting()) {
-                leaving.add(owner.uid());
-                ownerIsDeleting |= known != null;
+            OwnerState state =
+                    client.stateOf(owner, node, locked(() -> graph.formerResourceOf(owner.uid())));
+            if (state == OwnerState.UNKNOWN) {
+                return false;
             }
+            if (state != OwnerState.PRESENT) {
+                leaving.add(owner.uid());
+            }
+            awaited |= state == OwnerState.WAITING;
         }
         if (leaving.size() < node.owners().size()) {
             leaving.forEach(uid -> client.removeOwnerReference(node, uid));
-            return;
+            return false;
         }
-        List<OwnerGraphNode> dependents = family.dependents();
-        boolean foreground = ownerIsDeleting && !dependents.isEmpty();
-        if (foreground && dependents.stream().anyMatch(OwnerGraphNode::isForegroundDeleting)) {
+        return awaited ? deleteAwaited(node) : client.delete(node, node.policy());
+    }
+
+    /// Passes a deletion in the foreground on to an object's own dependents, once they are known.
+    private boolean deleteAwaited(OwnerGraphNode node) {
+        if (!locked(unsynced::isEmpty)) {
+            return false;
+        }
+        List<OwnerGraphNode> dependents = locked(() -> graph.dependentsOf(node.uid()).toList());
+        if (dependents.stream().anyMatch(OwnerGraphNode::isForegroundDeleting)) {
             // The objects may own each other in a cycle, in which each would wait for the next.
             client.unblockOwners(node);
         }
-        client.delete(
-                node, foreground ? PropagationPolicy.FOREGROUND : PropagationPolicy.BACKGROUND);
+        return client.delete(
+                node, dependents.isEmpty() ? node.policy() : PropagationPolicy.FOREGROUND);
     }
 
     /// Reports the changes of one resource to the collector, beginning with its present objects.
@@ -265,6 +295,10 @@ public final class GarbageCollector implements AutoCloseable {
             return resource.definition().resource().groupResource();
         }
 
+        GroupKind groupKind() {
+            return resource.definition().kind().groupKind();
+        }
+
         Resource resource() {
             return resource;
         }
@@ -276,6 +310,14 @@ public final class GarbageCollector implements AutoCloseable {
         @Override
         public void close() {
             follower.close();
+        }
+
+        /// Such an address may have the uid of its service, whose node it would replace.
+        private boolean isAddressOfService(ObjectMeta meta) {
+            return resource.definition().kind().kind().equals("IPAddress")
+                    && !meta.isTerminating()
+                    && "ipallocator.k8s.io"
+                            .equals(meta.label("ipaddress.kubernetes.io/managed-by"));
         }
 
         private void handle(ObjectWatch open) throws InterruptedException {
@@ -291,7 +333,9 @@ public final class GarbageCollector implements AutoCloseable {
                         if (reading) {
                             present.add(node.uid());
                         }
-                        collector.changed(this, type, node);
+                        if (!isAddressOfService(meta)) {
+                            collector.changed(this, type, node);
+                        }
                     }
                     case WatchSignal.Bookmark(long _, boolean initialEventsEnd) -> {
                         if (initialEventsEnd) {

@@ -8,7 +8,6 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.UnservedKinds;
-import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
@@ -36,6 +35,16 @@ final class GarbageCollectorClient {
     private volatile Map<GroupResource, Resource> byName = Map.of();
     private volatile UnservedKinds unserved = new UnservedKinds(new ResourceCatalog(List.of()));
 
+    /// What the store says of an owner.
+    enum OwnerState {
+        PRESENT,
+        /// It is deleted in the foreground.
+        WAITING,
+        ABSENT,
+        /// Its kind or version is not served, or it is namespaced and its dependent is not.
+        UNKNOWN
+    }
+
     /// @param catalog the current catalog
     void setCatalog(ResourceCatalog catalog) {
         Map<String, Resource> kinds = new HashMap<>();
@@ -59,22 +68,20 @@ final class GarbageCollectorClient {
         }
     }
 
-    /// Reads the dependents of an owner from all resources that may have some.
-    List<OwnerGraphNode> listDependents(OwnerGraphNode owner) {
+    /// Reads all resources that may have dependents of an owner, for one that blocks it.
+    boolean isBlocked(OwnerGraphNode owner) {
         String namespace = owner.name().namespace();
-        List<OwnerGraphNode> dependents = new ArrayList<>();
-        for (Resource resource : byName.values()) {
-            if (resource.definition().verbs().contains("watch")
-                    && (namespace.isEmpty() || resource.definition().namespaced())) {
-                resource.list(namespace, ListOptions.ALL).items().stream()
-                        .map(each -> OwnerGraphNode.of(resource, each))
-                        .filter(each ->
-                                each.owners().stream()
-                                        .anyMatch(one -> one.uid().equals(owner.uid())))
-                        .forEach(dependents::add);
-            }
-        }
-        return dependents;
+        return byName.values().stream()
+                .filter(GarbageCollectorClient::isCollected)
+                .filter(resource -> namespace.isEmpty() || resource.definition().namespaced())
+                .anyMatch(resource ->
+                        resource.list(namespace, ListOptions.ALL).items().stream()
+                                .anyMatch(each -> OwnerGraphNode.of(resource, each).blocks(owner)));
+    }
+
+    static boolean isCollected(Resource resource) {
+        return resource.definition().verbs().contains("watch")
+                && resource.definition().isGarbageCollected();
     }
 
     /// The current resource of a node: the stored version of a custom kind may have changed since
@@ -84,31 +91,46 @@ final class GarbageCollectorClient {
         return byName.getOrDefault(followed.definition().resource().groupResource(), followed);
     }
 
-    /// Whether the owner named by a dependent exists in the store. An owner counts as existing if
-    /// its kind is not served, because then nothing is known about it, or if it is namespaced and
-    /// its dependent is not.
-    boolean exists(OwnerGraphNode.Owner owner, OwnerGraphNode dependent) {
-        Resource resource = byKind.get(owner.apiVersion() + "/" + owner.kind());
+    /// Reads the owner that a dependent names from the store.
+    ///
+    /// @param former where the owner was last seen; it reads the store also when its definition is
+    ///   gone
+    OwnerState stateOf(
+            OwnerGraphNode.Owner owner, OwnerGraphNode dependent, Optional<Resource> former) {
+        Resource resource =
+                Optional.ofNullable(byKind.get(owner.apiVersion() + "/" + owner.kind()))
+                        .or(() -> former.filter(each -> isWithdrawnKindOf(owner, each)))
+                        .orElse(null);
         if (resource == null) {
-            return true;
+            return OwnerState.UNKNOWN;
         }
         boolean namespaced = resource.definition().namespaced();
         if (namespaced && dependent.name().namespace().isEmpty()) {
-            return true;
+            return OwnerState.UNKNOWN;
         }
-        String namespace = namespaced ? dependent.name().namespace() : "";
+        var name = new NamespacedName(namespaced ? dependent.name().namespace() : "", owner.name());
         try {
-            ApiObject found = resource.get(new NamespacedName(namespace, owner.name()), "");
-            return found.meta().uid().equals(owner.uid());
+            OwnerGraphNode found = OwnerGraphNode.of(resource, resource.get(name, ""));
+            if (!found.uid().equals(owner.uid())) {
+                return OwnerState.ABSENT;
+            }
+            return found.isForegroundDeleting() ? OwnerState.WAITING : OwnerState.PRESENT;
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
-            return false;
+            return OwnerState.ABSENT;
         }
     }
 
+    private boolean isWithdrawnKindOf(OwnerGraphNode.Owner owner, Resource resource) {
+        return resource.definition().kind().groupKind().equals(owner.groupKind())
+                && !byName.containsKey(resource.definition().resource().groupResource());
+    }
+
     /// Does nothing if the object has changed since the node was read, because it may have been
-    /// orphaned or adopted. The event of that change brings it back to the collector.
-    void delete(OwnerGraphNode node, PropagationPolicy policy) {
+    /// orphaned or adopted.
+    ///
+    /// @return false in that case
+    boolean delete(OwnerGraphNode node, PropagationPolicy policy) {
         ApiDeleteOptions options =
                 new ApiDeleteOptions(
                         false,
@@ -116,7 +138,7 @@ final class GarbageCollectorClient {
                         Long.toString(node.resourceVersion()),
                         Optional.empty(),
                         Optional.of(policy));
-        ControllerWrites.delete(currentResource(node), COLLECTOR, node.name(), options);
+        return ControllerWrites.delete(currentResource(node), COLLECTOR, node.name(), options);
     }
 
     /// Removes the reference to an owner from a dependent.
@@ -169,7 +191,7 @@ final class GarbageCollectorClient {
             currentResource(node)
                     .patch(COLLECTOR, node.name(), "", patch, ControllerWrites.OPTIONS);
         } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
+            failure.throwUnless(StatusReason.NOT_FOUND);
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The objects of the cluster and their owners, one node per object. Guarded by the collector's
 /// lock.
@@ -15,20 +16,24 @@ final class OwnerGraph {
     private final Map<String, OwnerGraphNode> nodes = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
 
-    /// An object and its neighbours at one moment.
-    ///
-    /// @param owners those that are in the graph
-    record Family(
-            OwnerGraphNode node,
-            Map<OwnerGraphNode.Owner, OwnerGraphNode> owners,
-            List<OwnerGraphNode> dependents) {}
+    /// The resources of the owners that have left the graph, by uid, while they have dependents.
+    private final Map<String, Resource> departed = new HashMap<>();
 
     void put(OwnerGraphNode changed) {
         OwnerGraphNode node = withSharedOwners(changed);
-        remove(node.uid());
-        nodes.put(node.uid(), node);
+        OwnerGraphNode before = nodes.put(node.uid(), node);
+        if (before != null && before.owners().equals(node.owners())) {
+            return;
+        }
         for (OwnerGraphNode.Owner owner : node.owners()) {
             dependents.computeIfAbsent(owner.uid(), _ -> new LinkedHashSet<>()).add(node.uid());
+        }
+        if (before != null) {
+            before.owners().stream()
+                    .map(OwnerGraphNode.Owner::uid)
+                    .filter(owner ->
+                            node.owners().stream().noneMatch(each -> each.uid().equals(owner)))
+                    .forEach(owner -> unlink(owner, node.uid()));
         }
     }
 
@@ -47,43 +52,43 @@ final class OwnerGraph {
     boolean isSettled(OwnerGraphNode node) {
         for (OwnerGraphNode.Owner owner : node.owners()) {
             OwnerGraphNode known = nodes.get(owner.uid());
-            if (known == null || !known.matches(owner, node) || known.isForegroundDeleting()) {
+            if (known == null || !known.matches(owner, node) || known.awaitsDependents()) {
                 return false;
             }
         }
-        return node.collectorFinalizers().isEmpty();
+        return !node.awaitsDependents();
     }
 
     Optional<OwnerGraphNode> remove(String uid) {
         Optional<OwnerGraphNode> removed = Optional.ofNullable(nodes.remove(uid));
         removed.ifPresent(node -> {
-            for (OwnerGraphNode.Owner owner : node.owners()) {
-                Set<String> others = dependents.getOrDefault(owner.uid(), new HashSet<>());
-                others.remove(uid);
-                if (others.isEmpty()) {
-                    dependents.remove(owner.uid());
-                }
+            node.owners().forEach(owner -> unlink(owner.uid(), uid));
+            if (dependents.containsKey(uid)) {
+                departed.put(uid, node.resource());
             }
         });
         return removed;
+    }
+
+    private void unlink(String owner, String dependent) {
+        Set<String> others = dependents.get(owner);
+        if (others != null && others.remove(dependent) && others.isEmpty()) {
+            dependents.remove(owner);
+            departed.remove(owner);
+        }
     }
 
     Optional<OwnerGraphNode> find(String uid) {
         return Optional.ofNullable(nodes.get(uid));
     }
 
-    List<OwnerGraphNode> dependentsOf(String uid) {
-        return dependents.getOrDefault(uid, Set.of()).stream().map(nodes::get).toList();
+    /// Where an owner was last seen, if it has left the graph.
+    Optional<Resource> formerResourceOf(String uid) {
+        return Optional.ofNullable(departed.get(uid));
     }
 
-    Family familyOf(OwnerGraphNode node) {
-        Map<OwnerGraphNode.Owner, OwnerGraphNode> owners = new HashMap<>();
-        for (OwnerGraphNode.Owner owner : node.owners()) {
-            find(owner.uid())
-                    .filter(each -> each.matches(owner, node))
-                    .ifPresent(each -> owners.put(owner, each));
-        }
-        return new Family(node, owners, dependentsOf(node.uid()));
+    Stream<OwnerGraphNode> dependentsOf(String uid) {
+        return dependents.getOrDefault(uid, Set.of()).stream().map(nodes::get);
     }
 
     List<OwnerGraphNode> candidates() {

@@ -3,8 +3,10 @@ package io.leme.gateway.controller.garbage;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.option.PropagationPolicy;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,28 +17,32 @@ import java.util.List;
 /// @param uid never changes
 /// @param resourceVersion at which it was read
 /// @param owners from its `ownerReferences`
-/// @param collectorFinalizers the collector's finalizers of an object that is being deleted; empty
-///   when it is not being deleted or has none of them
+/// @param policy that its finalizers name
 record OwnerGraphNode(
         Resource resource,
         NamespacedName name,
         String uid,
         long resourceVersion,
         List<Owner> owners,
-        List<String> collectorFinalizers) {
+        PropagationPolicy policy,
+        boolean terminating) {
     static final String ORPHAN = "orphan";
     static final String FOREGROUND = "foregroundDeletion";
 
     OwnerGraphNode {
         owners = List.copyOf(owners);
-        collectorFinalizers = List.copyOf(collectorFinalizers);
     }
 
     /// A reference to an owner.
     ///
     /// @param blocks whether the owner waits for this dependent when it is deleted in the
     ///   foreground
-    record Owner(String uid, String apiVersion, String kind, String name, boolean blocks) {}
+    record Owner(String uid, String apiVersion, String kind, String name, boolean blocks) {
+        GroupKind groupKind() {
+            return new GroupKind(
+                    apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/'))), kind);
+        }
+    }
 
     static OwnerGraphNode of(Resource resource, ApiObject object) {
         return of(resource, object, object.meta());
@@ -53,23 +59,28 @@ record OwnerGraphNode(
                             each.path("name").asText(""),
                             each.path("blockOwnerDeletion").asBoolean(false)));
         }
-        List<String> collectorFinalizers = new ArrayList<>();
-        if (meta.isTerminating()) {
-            collectorFinalizers.addAll(meta.finalizers());
-            collectorFinalizers.retainAll(List.of(ORPHAN, FOREGROUND));
-        }
         return new OwnerGraphNode(
                 resource,
                 object.name(),
                 meta.uid(),
                 object.resourceVersion(),
                 owners,
-                collectorFinalizers);
+                policyOf(meta.finalizers()),
+                meta.isTerminating());
+    }
+
+    private static PropagationPolicy policyOf(List<String> finalizers) {
+        if (finalizers.contains(ORPHAN)) {
+            return PropagationPolicy.ORPHAN;
+        }
+        return finalizers.contains(FOREGROUND)
+                ? PropagationPolicy.FOREGROUND
+                : PropagationPolicy.BACKGROUND;
     }
 
     /// The same node with an equal list of owners.
     OwnerGraphNode sharing(List<Owner> equal) {
-        return new OwnerGraphNode(resource, name, uid, resourceVersion, equal, collectorFinalizers);
+        return new OwnerGraphNode(resource, name, uid, resourceVersion, equal, policy, terminating);
     }
 
     /// Whether this is the owner that a dependent refers to. Owners in another namespace don't
@@ -81,11 +92,23 @@ record OwnerGraphNode(
                 && (cluster || name.namespace().equals(dependent.name().namespace()));
     }
 
-    boolean isForegroundDeleting() {
-        return collectorFinalizers.contains(FOREGROUND);
+    /// Whether the object is deleted, and has a finalizer of the collector.
+    boolean awaitsDependents() {
+        return terminating && policy != PropagationPolicy.BACKGROUND;
     }
 
-    boolean blocks(String ownerUid) {
-        return owners.stream().anyMatch(each -> each.uid().equals(ownerUid) && each.blocks());
+    boolean isForegroundDeleting() {
+        return terminating && policy == PropagationPolicy.FOREGROUND;
+    }
+
+    boolean isOrphaning() {
+        return terminating && policy == PropagationPolicy.ORPHAN;
+    }
+
+    /// Whether an owner that [#awaitsDependents] has to wait for this object.
+    boolean blocks(OwnerGraphNode owner) {
+        return owners.stream()
+                .anyMatch(each ->
+                        each.uid().equals(owner.uid()) && (each.blocks() || owner.isOrphaning()));
     }
 }

@@ -8,8 +8,9 @@
 /// With *orphan*, the finalizer `orphan` keeps it until no dependent refers to it any more.
 ///
 /// Invariants. The graph is built from watches and may be stale. So the store is read before an
-/// object is deleted because of a missing owner, and every delete has the uid as a precondition.
-/// Several gateways, and a controller manager beside them, may collect at once.
+/// object is deleted because of a missing owner, and every delete has the uid as a precondition. An
+/// owner that can't be looked up keeps its dependents as they are. Several gateways, and a
+/// controller manager beside them, may collect at once.
 @NullMarked
 package io.leme.gateway.controller.garbage;
 

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -194,10 +195,10 @@ class GarbageCollectorTest {
         IntStream.range(0, 10).forEach(i -> create(SECRETS, "Secret", "s" + i, GONE));
         var collector = new CompletableFuture<GarbageCollector>();
         var worker = new CompletableFuture<Thread>();
-        var attempts = new AtomicInteger();
+        List<Thread> attempts = new CopyOnWriteArrayList<>();
         beforeDeletion =
                 () -> {
-                    attempts.incrementAndGet();
+                    attempts.add(Thread.currentThread());
                     collector.join().close();
                     worker.complete(Thread.currentThread());
                 };
@@ -205,7 +206,7 @@ class GarbageCollectorTest {
         collector.complete(GarbageCollector.start(catalog, _ -> false));
         worker.get().join();
 
-        assertThat(attempts).hasValue(1);
+        assertThat(attempts).as("at most one for each worker").doesNotHaveDuplicates();
     }
 
     private final class DeletionHook implements AdmissionPlugin {

@@ -152,7 +152,9 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
         ApiObject port = createIn(namespaces, "", "{'metadata':{'name':'port'}}");
         var _ = namespaces.delete(RequestContext.GATEWAY, port.name(), ApiDeleteOptions.DEFAULT);
 
-        var settings = new NamespaceControllerSettings(true, false, Optional.empty());
+        var settings =
+                new NamespaceControllerSettings(
+                        true, false, Optional.empty(), servers::servesNothing);
         try (var _ = NamespaceController.start(() -> all, settings, Duration.ZERO, () -> NOW)) {
             assertEventually(() ->
                     assertThat(names(namespaces.list("", ListOptions.ALL))).doesNotContain("port"));

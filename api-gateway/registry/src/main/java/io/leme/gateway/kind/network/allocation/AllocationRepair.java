@@ -2,6 +2,7 @@ package io.leme.gateway.kind.network.allocation;
 
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.format.IpAddress;
+import io.leme.machinery.workqueue.IndependentSteps;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -52,28 +53,32 @@ public final class AllocationRepair {
 
     /// Writes nothing if the records are consistent.
     ///
-    /// @throws io.leme.machinery.meta.status.ApiException if the store fails
+    /// @throws io.leme.machinery.meta.status.ApiException if the store fails, or a record can't be
+    ///   read
     public void run() {
         boolean shared = sharing.detect();
+        var steps = new IndependentSteps();
         Map<String, ApiObject> ofAddresses = new HashMap<>(addresses.all());
         Map<String, ApiObject> ofPorts = new HashMap<>(ports.all());
         for (ApiObject service : services.all()) {
             ServiceValues values = ServiceValues.of(service.tree());
             for (IpAddress address : values.addresses()) {
                 Claim claim = ClusterIpAllocator.claim(address, service.meta(), shared);
-                restore(addresses, claim, service, ofAddresses.remove(claim.value()));
+                ApiObject found = ofAddresses.remove(claim.value());
+                steps.run(() -> restore(addresses, claim, service, found));
             }
             for (int port : values.ports()) {
                 Claim claim = NodePortAllocator.claim(port, service.meta());
                 ApiObject found = ofPorts.remove(claim.value());
                 if (!shared) {
-                    restore(ports, claim, service, found);
+                    steps.run(() -> restore(ports, claim, service, found));
                 }
             }
         }
-        ofAddresses.values().forEach(addresses::releaseOrphan);
-        ofPorts.values().forEach(ports::releaseOrphan);
+        steps.runEach(ofAddresses.values(), addresses::releaseOrphan);
+        steps.runEach(ofPorts.values(), ports::releaseOrphan);
         repairBitmap();
+        steps.finish();
     }
 
     /// An allocation has the uid of its service just if its claim does. Any other uid is as good as

@@ -1,0 +1,124 @@
+package io.leme.gateway.controller;
+
+import static io.leme.gateway.controller.NamespaceReconciler.CONTROLLER;
+
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.ResourceList;
+import io.leme.gateway.registry.generic.UnservedKinds;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.option.PropagationPolicy;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.workqueue.IndependentSteps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One attempt to delete the content of a terminating namespace.
+record NamespaceDeletion(
+        ApiObject namespace,
+        Resource namespaces,
+        ResourceCatalog catalog,
+        NamespaceControllerSettings settings) {
+    private static final Logger LOG = LoggerFactory.getLogger(NamespaceDeletion.class);
+    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
+
+    /// Deletes first the pods, and the rest once they are gone, so that no pod runs without its
+    /// network policies.
+    ///
+    /// @return what is left, or may be left
+    /// @throws ApiException NotFound if the namespace is gone
+    NamespaceConditionUpdater deleteContent() {
+        var remains = new NamespaceConditionUpdater();
+        delete(catalog.find(PODS).stream().toList(), remains);
+        if (remains.isEmpty()) {
+            findUnknownKinds(remains);
+            delete(catalog.all(), remains);
+        }
+        return remains;
+    }
+
+    /// The catalog lacks the kinds of an aggregated API server that has not answered since the
+    /// start.
+    private void findUnknownKinds(NamespaceConditionUpdater remains) {
+        var unserved = new UnservedKinds(catalog);
+        try {
+            unserved.requireNone();
+            unserved.aggregatedApis().stream()
+                    .filter(settings.servesNothing().negate())
+                    .forEach(remains::addUndiscovered);
+        } catch (ApiException failure) {
+            remains.addFailure(failure.status().message());
+        }
+    }
+
+    private void delete(List<Resource> resources, NamespaceConditionUpdater remains) {
+        List<Resource> failed = new ArrayList<>();
+        for (Resource resource : resources) {
+            ResourceDefinition definition = resource.definition();
+            if (definition.namespaced()
+                    && definition.verbs().containsAll(List.of("list", "delete"))
+                    && !deleteCollection(resource, remains)) {
+                failed.add(resource);
+            }
+        }
+        // These come last, because each object may wait for a webhook. Their failures are noted.
+        var steps = new IndependentSteps();
+        steps.runEach(failed, resource -> deleteEach(resource, steps));
+    }
+
+    /// @return false if it has stopped at an object that can't be read or deleted
+    private boolean deleteCollection(Resource resource, NamespaceConditionUpdater remains) {
+        requireSameNamespace();
+        GroupResource kind = resource.definition().resource().groupResource();
+        try {
+            ResourceList found =
+                    resource.deleteCollection(
+                            CONTROLLER, name(), ListOptions.ALL, ApiDeleteOptions.BACKGROUND);
+            if (!found.items().isEmpty()) {
+                remains.add(kind, resource.list(name(), ListOptions.ALL).items());
+            }
+            return true;
+        } catch (ApiException failure) {
+            LOG.info(
+                    "Namespace {} still contains {}: {}", name(), kind, failure.status().message());
+            remains.addFailure(failure.status().message());
+            return false;
+        }
+    }
+
+    private void deleteEach(Resource resource, IndependentSteps steps) {
+        List<ApiObject> objects = resource.listReadable(name(), ListOptions.ALL).items();
+        requireSameNamespace();
+        for (ApiObject each : objects) {
+            var same =
+                    new ApiDeleteOptions(
+                            false,
+                            each.meta().uid(),
+                            "",
+                            Optional.empty(),
+                            Optional.of(PropagationPolicy.BACKGROUND));
+            steps.run(() -> resource.delete(CONTROLLER, each.name(), same));
+        }
+    }
+
+    /// Another gateway or a user may have finalized the namespace, and its name may be in use
+    /// again.
+    private void requireSameNamespace() {
+        if (!namespaces.get(namespace.name(), "").meta().uid().equals(namespace.meta().uid())) {
+            throw ApiErrors.notFound(namespaces.definition().resource().groupResource(), name());
+        }
+    }
+
+    private String name() {
+        return namespace.name().name();
+    }
+}

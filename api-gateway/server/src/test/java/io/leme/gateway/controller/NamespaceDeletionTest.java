@@ -1,0 +1,75 @@
+package io.leme.gateway.controller;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.status.ApiErrors;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NamespaceDeletionTest extends DeletionFixture {
+    private static final String TEAM = "{'metadata':{'name':'team'}}";
+
+    private final NamespaceControllerSettings settings =
+            new NamespaceControllerSettings(
+                    true, false, Optional.empty(), api -> api.group().equals("empty.example"));
+    private final NamespaceReconciler reconciler =
+            new NamespaceReconciler(() -> admitted, settings, () -> NOW);
+
+    @BeforeEach
+    void deleteANamespaceWithContent() {
+        ApiObject team = createIn(namespaces, "", TEAM);
+        createIn(configMaps, "team", "{'metadata':{'name':'a'}}");
+        createIn(configMaps, "team", "{'metadata':{'name':'b'}}");
+        delete(namespaces, team, null);
+    }
+
+    @Test
+    void aRefusedDeletionHoldsUpNoOtherObject() {
+        admitWith(request -> {
+            if (request.name().equals("a")) {
+                throw ApiErrors.internal("down");
+            }
+        });
+
+        assertThat(reconciler.reconcileTerminating("team")).isFalse();
+        assertThat(left(configMaps)).containsExactly("a");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"silent.example, true", "empty.example, false"})
+    void aNamespaceWaitsForAnAggregatedServerThatHasNeverAnswered(String group, boolean waits) {
+        createIn(
+                resource("apiregistration.k8s.io", "apiservices"),
+                "",
+                """
+                {'metadata':{'name':'v1.%s'},'spec':{'group':'%1$s','version':'v1',
+                 'groupPriorityMinimum':1,'versionPriority':1,
+                 'service':{'namespace':'default','name':'s'}}}
+                """
+                        .formatted(group));
+
+        assertThat(reconciler.reconcileTerminating("team")).isEqualTo(!waits);
+        assertThat(left(configMaps)).isEmpty();
+        assertThat(namespaces.list("", ListOptions.ALL.named("team")).items())
+                .hasSize(waits ? 1 : 0)
+                .allMatch(each -> each.tree().toString().contains("DiscoveryFailed"));
+    }
+
+    @Test
+    void aLateAttemptLeavesANewNamespaceOfTheSameNameAlone() {
+        var late =
+                new NamespaceDeletion(
+                        namespaces.get(name("", "team"), ""), namespaces, catalog, settings);
+        assertThat(reconciler.reconcileTerminating("team")).isTrue();
+        createIn(namespaces, "", TEAM);
+        createIn(configMaps, "team", "{'metadata':{'name':'new'}}");
+
+        assertRefused(404, "namespaces \"team\" not found", late::deleteContent);
+        assertThat(left(configMaps)).containsExactly("new");
+    }
+}
