@@ -29,7 +29,9 @@ import io.leme.controllers.replicaset.ReplicaSetController;
 import io.leme.controllers.scheduler.Scheduler;
 import io.leme.controllers.statefulset.StatefulSetController;
 import io.leme.controllers.volume.AttachDetachController;
+import io.leme.controllers.volume.EphemeralClaimController;
 import io.leme.controllers.volume.VolumeControllers;
+import io.leme.controllers.volume.VolumeEraser;
 import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.clock.ClockThread;
@@ -167,7 +169,8 @@ public final class ClusterComponents implements AutoCloseable {
                 context -> {
                     context.limitWrites(WriteRate.OF_CONTROLLER);
                     addControllers(context, /* simulated= */ false);
-                    AttachDetachController.register(context);
+                    AttachDetachController.register(
+                            context, /* disableForceDetachOnTimeout= */ false);
                 });
         Standby.register(
                 term,
@@ -216,7 +219,10 @@ public final class ClusterComponents implements AutoCloseable {
         }
         TaintEvictionController.register(context);
         PodGarbageCollector.register(context);
-        VolumeControllers.register(context);
+        VolumeControllers.registerBinder(
+                context, simulated ? SimulatedProvisioner.ERASER : VolumeEraser.NONE);
+        VolumeControllers.registerExpander(context);
+        EphemeralClaimController.register(context);
         ResourceClaimController.register(context);
         DeviceTaintEvictionController.register(context);
     }

@@ -12,11 +12,13 @@ import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.placement.Taint;
+import io.leme.machinery.view.ClaimPhase;
+import io.leme.machinery.workqueue.IndependentSteps;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,18 +29,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /// Keeps a VolumeAttachment for each CSI volume that the pods of a node need, and lists the
 /// attached ones in the node's `volumesAttached`, for which its kubelet waits. Its keys are nodes.
 ///
 /// A node's status knows a volume by its *unique name*, `kubernetes.io/csi/DRIVER^HANDLE`.
 ///
-/// Threads: one worker, so that two nodes never both find a volume free.
+/// Threads: several nodes are synced at once.
 public final class AttachDetachController {
     static final ApiKind ATTACHMENT =
             ApiKind.v1("storage.k8s.io", "VolumeAttachment", "volumeattachments");
 
+    private static final int WORKERS = 2;
     private static final String NAME = "attachdetach-controller";
     private static final String MANAGED = "volumes.kubernetes.io/controller-managed-attach-detach";
     private static final String CSI = "kubernetes.io/csi/";
@@ -48,12 +51,8 @@ public final class AttachDetachController {
     private static final Duration UNMOUNT_WAIT = Duration.ofMinutes(6);
 
     private static final ObjectIndex BY_NODE = new ObjectIndex(each -> List.of(nodeOf(each)));
-    private static final ObjectIndex BY_VOLUME = new ObjectIndex(each -> List.of(volumeOf(each)));
     private static final ObjectIndex BY_UNIQUE_NAME =
             ObjectIndex.where(AttachDetachController::isCsi, AttachDetachController::uniqueName);
-    private static final ObjectIndex BY_CLAIM =
-            new ObjectIndex(pod ->
-                    pod.asPod().claimNames().map(name -> pod.namespace() + "/" + name).toList());
 
     private final ControllerContext context;
     private final ApiClient client;
@@ -65,12 +64,32 @@ public final class AttachDetachController {
     private final Informer attachments;
     private final Controller controller;
 
-    /// Since when no pod has needed an attachment, by its uid.
-    private final Map<String, Instant> unneededSince = new ConcurrentHashMap<>();
+    private final boolean disableForceDetachOnTimeout;
 
+    /// By the name of the node, while it has attachments or needs some.
+    private final Map<String, NodeHistory> histories = new ConcurrentHashMap<>();
+
+    /// The node that may attach a volume that is not shared, by unique name. It keeps two nodes
+    /// from both finding the volume free.
+    private final Map<String, String> holders = new ConcurrentHashMap<>();
+
+    /// The last `volumesInUse` of the deleted nodes that have attachments.
+    private final Map<String, List<String>> lastInUse = new ConcurrentHashMap<>();
+
+    /// A volume, and one of the pods that need it.
     private record Use(KubeObject pod, KubeObject volume) {}
 
-    private AttachDetachController(ControllerContext context) {
+    /// What the last sync of a node has found.
+    ///
+    /// @param needed by the name of the attachment
+    /// @param unneededSince by the uid of the attachment
+    private record NodeHistory(
+            Map<String, List<Use>> needed, Map<String, MonotonicTime> unneededSince) {
+        static final NodeHistory EMPTY = new NodeHistory(Map.of(), Map.of());
+    }
+
+    private AttachDetachController(ControllerContext context, boolean disableForceDetachOnTimeout) {
+        this.disableForceDetachOnTimeout = disableForceDetachOnTimeout;
         this.context = context;
         this.client = context.clientOf(NAME);
         this.nodes = context.informer(ApiKind.NODE);
@@ -79,15 +98,26 @@ public final class AttachDetachController {
         this.volumes = context.informer(ApiKind.VOLUME);
         this.drivers = context.informer(ApiKind.CSI_DRIVER);
         this.attachments = context.informer(ATTACHMENT);
-        this.controller = context.controller(NAME, 1, this::sync);
+        this.controller = context.controller(NAME, WORKERS, this::sync);
     }
 
-    public static void register(ControllerContext context) {
-        new AttachDetachController(context).watch();
+    /// @param disableForceDetachOnTimeout whether a mounted volume is taken only from a node that
+    ///   is out of service
+    public static void register(ControllerContext context, boolean disableForceDetachOnTimeout) {
+        new AttachDetachController(context, disableForceDetachOnTimeout).watch();
     }
 
     private void watch() {
-        controller.watch(nodes);
+        context.listen(
+                nodes,
+                change -> {
+                    if (change instanceof Change.Deleted(KubeObject node)) {
+                        lastInUse.put(node.name(), inUse(node));
+                    } else {
+                        lastInUse.remove(change.object().name());
+                    }
+                    controller.enqueue(change.object().key());
+                });
         controller.watchRelated(drivers, _ -> nodes.all());
         context.listen(
                 pods,
@@ -97,26 +127,29 @@ public final class AttachDetachController {
                     }
                 });
         context.listen(claims, change -> enqueueUsers(change.object().key()));
-        context.listen(volumes, change -> enqueueUsersOfDisk(change.object()));
+        context.listen(volumes, change -> enqueueUsersOfDisk(uniqueName(change.object())));
         context.listen(
                 attachments,
                 change -> {
                     enqueueNodeOf(change.object());
                     if (change instanceof Change.Deleted(KubeObject gone)) {
-                        unneededSince.remove(gone.uid());
-                        volumes.get("", volumeOf(gone)).ifPresent(this::enqueueUsersOfDisk);
+                        diskOf(gone)
+                                .ifPresentOrElse(
+                                        this::enqueueUsersOfDisk,
+                                        () -> controller.enqueueAll(nodes.all()));
                     }
                 });
     }
 
-    private void enqueueUsersOfDisk(KubeObject volume) {
-        sameDisk(volume)
-                .flatMap(each -> each.asVolume().claim().stream())
-                .forEach(this::enqueueUsers);
+    /// Several volumes may have one unique name.
+    private void enqueueUsersOfDisk(String uniqueName) {
+        Informer.ignoringUnreadable(() -> volumes.indexed(BY_UNIQUE_NAME, uniqueName))
+                .forEach(volume -> volume.asVolume().claim().ifPresent(this::enqueueUsers));
     }
 
     private void enqueueUsers(NamespacedName claim) {
-        pods.indexed(BY_CLAIM, claim.path()).forEach(this::enqueueNodeOf);
+        Informer.ignoringUnreadable(() -> pods.indexed(VolumeBindings.PODS_BY_CLAIM, claim.path()))
+                .forEach(this::enqueueNodeOf);
     }
 
     private void enqueueNodeOf(KubeObject object) {
@@ -127,50 +160,94 @@ public final class AttachDetachController {
 
     private void sync(NamespacedName key) {
         Optional<KubeObject> node = nodes.get(key);
+        List<KubeObject> present = attachments.indexed(BY_NODE, key.name());
+        NodeHistory history = Informer.ignoringUnreadable(() -> observe(key.name(), present));
         if (node.isPresent() && node.get().annotation(MANAGED).isEmpty()) {
             return;
         }
-        Map<String, Use> needed = needed(key.name());
-        Set<String> attached = new HashSet<>();
+        var steps = new IndependentSteps();
         List<KubeObject> surplus = new ArrayList<>();
-        for (KubeObject each : attachments.indexed(BY_NODE, key.name())) {
-            boolean stays = needed.containsKey(each.name()) || !isOwn(each);
-            if (stays || each.isTerminating()) {
-                unneededSince.remove(each.uid());
-            }
-            if (each.isTerminating()) {
-                continue;
-            }
-            if (!stays && mayDetach(each, key, node)) {
-                surplus.add(each);
-            } else if (each.status().path("attached").asBoolean()) {
-                attached.add(each.name());
-            }
-        }
-        // This write comes first. It fails if the kubelet has begun to use a volume meanwhile.
-        node.ifPresent(found -> report(found, needed, attached));
-        surplus.forEach(client::delete);
-        needed.forEach((name, use) -> {
-            if (node.isPresent() && attachments.get("", name).isEmpty()) {
-                attach(name, use);
-            }
+        steps.runEach(
+                present,
+                each -> {
+                    MonotonicTime since = history.unneededSince().get(each.uid());
+                    if (since != null && isSurplus(each, since)) {
+                        surplus.add(each);
+                    }
+                });
+        Set<String> attached =
+                present.stream()
+                        .filter(each ->
+                                !each.isTerminating()
+                                        && !surplus.contains(each)
+                                        && each.status().path("attached").asBoolean())
+                        .map(KubeObject::name)
+                        .collect(Collectors.toSet());
+        steps.run(() -> {
+            // This write comes first. It fails if the kubelet has begun to use a volume meanwhile.
+            node.ifPresent(found -> report(found, history.needed(), attached));
+            steps.runEach(surplus, client::delete);
         });
+        if (node.isPresent()) {
+            history.needed().forEach((name, uses) -> steps.run(() -> attach(name, uses)));
+        }
+        steps.finish();
     }
 
-    /// By the name of the attachment.
-    private Map<String, Use> needed(String node) {
-        Map<String, Use> needed = new TreeMap<>();
+    /// Notes which attachments a node needs, and lets go of the other volumes.
+    private NodeHistory observe(String node, List<KubeObject> present) {
+        NodeHistory before = histories.getOrDefault(node, NodeHistory.EMPTY);
+        var now = new NodeHistory(needed(node), new HashMap<>());
+        for (KubeObject each : present) {
+            if (!each.isTerminating() && !now.needed().containsKey(each.name())) {
+                now.unneededSince()
+                        .put(
+                                each.uid(),
+                                before.unneededSince()
+                                        .getOrDefault(each.uid(), context.monotonic()));
+            }
+        }
+        before.needed()
+                .forEach((name, uses) -> {
+                    String disk = uniqueName(uses.getFirst().volume());
+                    if (!now.needed().containsKey(name) && holders.remove(disk, node)) {
+                        enqueueUsersOfDisk(disk);
+                    }
+                });
+        if (present.isEmpty() && now.needed().isEmpty()) {
+            histories.remove(node);
+            lastInUse.remove(node);
+        } else {
+            histories.put(node, now);
+        }
+        return now;
+    }
+
+    /// By the name of the attachment. A pod keeps a volume also if its claim is deleted or lost.
+    private Map<String, List<Use>> needed(String node) {
+        Set<String> live = new HashSet<>();
+        List<Use> uses = new ArrayList<>();
         for (KubeObject pod : pods.indexed(ObjectIndex.NODE_NAME, node)) {
-            if (!pod.asPod().isTerminal()) {
+            if (!VolumeBindings.isDoneWithVolumes(pod)) {
+                live.add(pod.uid());
                 pod.asPod()
                         .volumes()
                         .valueStream()
                         .flatMap(entry -> boundVolume(pod, entry).stream())
-                        .filter(this::needsAttachment)
-                        .forEach(volume ->
-                                needed.put(
-                                        attachmentName(uniqueName(volume), node),
-                                        new Use(pod, volume)));
+                        .forEach(volume -> uses.add(new Use(pod, volume)));
+            }
+        }
+        histories.getOrDefault(node, NodeHistory.EMPTY).needed().values().forEach(uses::addAll);
+        Map<String, List<Use>> needed = new TreeMap<>();
+        for (Use use : uses) {
+            if (live.contains(use.pod().uid()) && needsAttachment(use.volume())) {
+                List<Use> users =
+                        needed.computeIfAbsent(
+                                attachmentName(uniqueName(use.volume()), node),
+                                _ -> new ArrayList<>());
+                if (users.stream().noneMatch(each -> each.pod().uid().equals(use.pod().uid()))) {
+                    users.add(use);
+                }
             }
         }
         return needed;
@@ -181,6 +258,7 @@ public final class AttachDetachController {
         return pod.asPod()
                 .claimName(entry)
                 .flatMap(name -> claims.get(pod.namespace(), name))
+                .filter(claim -> claim.asClaim().is(ClaimPhase.BOUND))
                 .filter(claim -> !entry.has("ephemeral") || claim.isControlledBy(pod))
                 .flatMap(claim ->
                         volumes.get("", claim.asClaim().volumeName())
@@ -204,31 +282,50 @@ public final class AttachDetachController {
                         .orElse(true);
     }
 
-    private boolean mayDetach(
-            KubeObject attachment, NamespacedName key, Optional<KubeObject> node) {
-        Instant since = unneededSince.computeIfAbsent(attachment.uid(), _ -> context.now());
-        if (node.isPresent()) {
-            boolean mounted =
-                    TextList.of(node.get().status().path("volumesInUse")).stream()
-                            .anyMatch(each ->
-                                    attachmentName(each, key.name()).equals(attachment.name()));
-            if (!mounted || Taint.isOutOfService(node.get())) {
-                return true;
-            }
-            if (node.get().asNode().ready().isTrue()) {
-                return false;
-            }
-        }
-        return controller.dueOrRequeue(key, since.plus(UNMOUNT_WAIT));
+    /// Looks at the pods again, which fails if one of them or of their claims can't be read. Then
+    /// it reads the node from the server, because the informer may not show a new mount yet.
+    private boolean isSurplus(KubeObject attachment, MonotonicTime unneededSince) {
+        var node = new NamespacedName("", nodeOf(attachment));
+        return isOwn(attachment)
+                && mayDetach(attachment, nodes.get(node), unneededSince)
+                && !needed(node.name()).containsKey(attachment.name())
+                && mayDetach(attachment, client.find(ApiKind.NODE, node), unneededSince);
     }
 
-    private void report(KubeObject node, Map<String, Use> needed, Set<String> attached) {
+    /// A node that was gone before the start may have mounted anything.
+    private boolean mayDetach(
+            KubeObject attachment, Optional<KubeObject> node, MonotonicTime unneededSince) {
+        String name = nodeOf(attachment);
+        List<String> inUse = node.isPresent() ? inUse(node.get()) : lastInUse.get(name);
+        boolean mounted =
+                inUse == null || inUse.stream().anyMatch(disk -> attaches(attachment, disk));
+        if (!mounted || node.filter(AttachDetachController::isOutOfService).isPresent()) {
+            return true;
+        }
+        return !disableForceDetachOnTimeout
+                && node.filter(found -> found.asNode().ready().isTrue()).isEmpty()
+                && controller.dueOrRequeue(
+                        new NamespacedName("", name), unneededSince.plus(UNMOUNT_WAIT));
+    }
+
+    /// The taint is the operator's word, and counts before the node's silence is noticed.
+    private static boolean isOutOfService(KubeObject node) {
+        return Taint.ofNode(node).stream()
+                .anyMatch(each -> each.key().equals("node.kubernetes.io/out-of-service"));
+    }
+
+    private static List<String> inUse(KubeObject node) {
+        return TextList.of(node.status().path("volumesInUse"));
+    }
+
+    private void report(KubeObject node, Map<String, List<Use>> needed, Set<String> attached) {
         Map<String, String> before = new HashMap<>();
         for (JsonNode each : node.status().path("volumesAttached")) {
             before.put(each.path("name").asText(), each.path("devicePath").asText());
         }
         Map<String, String> devices = new TreeMap<>(before);
-        needed.values().forEach(use -> devices.putIfAbsent(uniqueName(use.volume()), ""));
+        needed.values()
+                .forEach(uses -> devices.putIfAbsent(uniqueName(uses.getFirst().volume()), ""));
         devices.keySet()
                 .removeIf(each ->
                         each.startsWith(CSI)
@@ -242,33 +339,73 @@ public final class AttachDetachController {
         }
     }
 
-    private void attach(String name, Use use) {
+    private void attach(String name, List<Use> uses) {
+        Use use = uses.getFirst();
         KubeObject volume = use.volume();
+        String node = nodeOf(use.pod());
+        if (attachments.get("", name).isPresent()) {
+            holders.putIfAbsent(uniqueName(volume), node);
+            return;
+        }
+        if (use.pod()
+                .asPod()
+                .volumes()
+                .valueStream()
+                .flatMap(entry -> boundVolume(use.pod(), entry).stream())
+                .noneMatch(bound -> bound.uid().equals(volume.uid()))) {
+            // The volume may belong to another claim by now.
+            return;
+        }
         List<String> modes = TextList.of(volume.spec().path("accessModes"));
         boolean shared = modes.contains("ReadWriteMany") || modes.contains("ReadOnlyMany");
-        if (!shared
-                && sameDisk(volume)
-                        .anyMatch(each -> !attachments.indexed(BY_VOLUME, each.name()).isEmpty())) {
+        if (!shared && !hold(uniqueName(volume), node)) {
             String message =
                     "Multi-Attach error for volume \""
                             + volume.name()
                             + "\" Volume is still attached to another node";
-            context.events(client, NAME).warning(use.pod(), "FailedAttachVolume", message);
+            uses.forEach(each ->
+                    context.events(client, NAME)
+                            .warning(each.pod(), "FailedAttachVolume", message));
             return;
         }
         ObjectNode attachment = ATTACHMENT.newObject("", name);
         attachment
                 .putObject("spec")
                 .put("attacher", driverOf(volume))
-                .put("nodeName", nodeOf(use.pod()))
+                .put("nodeName", node)
                 .putObject("source")
                 .put("persistentVolumeName", volume.name());
         client.createIfAbsent(ATTACHMENT, attachment);
     }
 
-    /// Several volumes may have one handle.
-    private Stream<KubeObject> sameDisk(KubeObject volume) {
-        return volumes.indexed(BY_UNIQUE_NAME, uniqueName(volume)).stream();
+    /// Takes a disk for a node, unless another has it. The second look finds an attachment that an
+    /// earlier holder has made meanwhile.
+    private boolean hold(String disk, String node) {
+        return !isAttachedElsewhere(disk, node)
+                && holders.computeIfAbsent(disk, _ -> node).equals(node)
+                && !isAttachedElsewhere(disk, node);
+    }
+
+    /// An attachment may outlive its volume, and then only its name tells its disk.
+    private boolean isAttachedElsewhere(String disk, String node) {
+        List<String> names =
+                Informer.ignoringUnreadable(() -> volumes.indexed(BY_UNIQUE_NAME, disk)).stream()
+                        .map(KubeObject::name)
+                        .toList();
+        return attachments.all().stream()
+                .filter(each -> !nodeOf(each).equals(node))
+                .anyMatch(each -> names.contains(volumeOf(each)) || attaches(each, disk));
+    }
+
+    /// Empty if the volume of the attachment is gone, or is another disk now.
+    private Optional<String> diskOf(KubeObject attachment) {
+        return volumes.get("", volumeOf(attachment))
+                .map(AttachDetachController::uniqueName)
+                .filter(disk -> attaches(attachment, disk));
+    }
+
+    private static boolean attaches(KubeObject attachment, String uniqueName) {
+        return attachmentName(uniqueName, nodeOf(attachment)).equals(attachment.name());
     }
 
     /// The name under which the kubelet looks for the attachment; empty unless the volume is CSI.

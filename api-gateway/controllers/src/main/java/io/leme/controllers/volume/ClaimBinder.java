@@ -10,6 +10,7 @@ import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
 import io.leme.machinery.view.StorageView;
@@ -20,6 +21,10 @@ import java.util.Optional;
 /// Binds each claim to a volume, and notices when it loses it.
 final class ClaimBinder extends ObjectController {
     private static final int WORKERS = 4;
+
+    /// The size of a file system that has yet to be grown to that of its volume.
+    private static final String PRE_RESIZE_CAPACITY =
+            "volume.alpha.kubernetes.io/pre-resize-capacity";
 
     /// The volumes that any claim may take, by class.
     private static final ObjectIndex FREE =
@@ -73,13 +78,15 @@ final class ClaimBinder extends ObjectController {
     }
 
     private static boolean isFree(KubeObject volume) {
-        return volume.asVolume().claim().isEmpty() && volume.asVolume().is(VolumePhase.AVAILABLE);
+        return !volume.spec().has("claimRef") && volume.asVolume().is(VolumePhase.AVAILABLE);
     }
 
     @Override
     protected void sync(KubeObject claim) {
         if (claim.annotation(ClaimView.BIND_COMPLETED).isPresent()) {
             keepBound(claim);
+        } else if (!claim.asClaim().is(ClaimPhase.PENDING)) {
+            setUnbound(claim, ClaimPhase.PENDING);
         } else if (claim.asClaim().volumeName().isEmpty()) {
             bindToBest(claim);
         } else {
@@ -106,7 +113,7 @@ final class ClaimBinder extends ObjectController {
         Optional<String> mismatch = VolumeMatch.mismatch(volume, claim);
         if (volume.asVolume().refersTo(claim.key(), claim.uid())) {
             bind(volume, claim);
-        } else if (volume.asVolume().claim().isPresent()) {
+        } else if (volume.spec().has("claimRef")) {
             events.warning(
                     claim,
                     "FailedBinding",
@@ -144,7 +151,7 @@ final class ClaimBinder extends ObjectController {
                     "Bound claim has lost its PersistentVolume. Data on the volume is lost!");
         } else if (volume.asVolume().claimUid().equals(claim.uid())) {
             bind(volume, claim);
-        } else if (volume.asVolume().claim().isPresent()) {
+        } else if (volume.spec().has("claimRef")) {
             lose(
                     claim,
                     "ClaimMisbound",
@@ -157,11 +164,15 @@ final class ClaimBinder extends ObjectController {
 
     private void lose(KubeObject claim, String reason, String message) {
         if (!claim.asClaim().is(ClaimPhase.LOST)) {
-            ObjectNode status = claim.copyOfStatus().put("phase", ClaimPhase.LOST.text());
-            status.remove(List.of("accessModes", "capacity", "currentVolumeAttributesClassName"));
-            client.updateStatus(claim, status);
+            setUnbound(claim, ClaimPhase.LOST);
             events.warning(claim, reason, message);
         }
+    }
+
+    private void setUnbound(KubeObject claim, ClaimPhase phase) {
+        ObjectNode status = claim.copyOfStatus().put("phase", phase.text());
+        status.remove(List.of("accessModes", "capacity", "currentVolumeAttributesClassName"));
+        client.updateStatus(claim, status);
     }
 
     /// Skips the steps that are done already, so it also completes an interrupted binding.
@@ -203,7 +214,11 @@ final class ClaimBinder extends ObjectController {
         status.set("accessModes", volume.spec().path("accessModes"));
         if (!claim.asClaim().is(ClaimPhase.BOUND)) {
             status.set("capacity", volume.spec().path("capacity"));
-            if (volume.spec().path("volumeAttributesClassName") instanceof TextNode name) {
+            volume.annotation(PRE_RESIZE_CAPACITY)
+                    .flatMap(Quantity::canonical)
+                    .ifPresent(size -> status.putObject("capacity").put("storage", size));
+            if (claim.asClaim().is(ClaimPhase.PENDING)
+                    && volume.spec().path("volumeAttributesClassName") instanceof TextNode name) {
                 status.set("currentVolumeAttributesClassName", name);
             }
         }

@@ -9,22 +9,27 @@ import io.leme.controllers.informer.ObjectController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.workqueue.IndependentSteps;
 import java.util.List;
 import java.util.Optional;
 
 /// Creates a claim for each generic ephemeral volume of a pod. The pod owns it, so the garbage
 /// collector deletes it with the pod.
-final class EphemeralClaimController extends ObjectController {
+public final class EphemeralClaimController extends ObjectController {
     private static final int WORKERS = 2;
 
     private final Informer claims;
 
-    EphemeralClaimController(ControllerContext context) {
+    private EphemeralClaimController(ControllerContext context) {
         super(context, ApiKind.POD, WORKERS, "ephemeral-volume-controller", "ephemeral_volume");
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
     }
 
-    void watch() {
+    public static void register(ControllerContext context) {
+        new EphemeralClaimController(context).watch();
+    }
+
+    private void watch() {
         controller.watch(
                 objects,
                 change ->
@@ -47,7 +52,9 @@ final class EphemeralClaimController extends ObjectController {
     @Override
     protected void sync(KubeObject pod) {
         if (!pod.isTerminating()) {
-            ephemeral(pod).forEach(volume -> ensureClaim(pod, volume));
+            var steps = new IndependentSteps();
+            steps.runEach(ephemeral(pod), volume -> ensureClaim(pod, volume));
+            steps.finish();
         }
     }
 

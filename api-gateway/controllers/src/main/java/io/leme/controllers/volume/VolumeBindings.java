@@ -8,6 +8,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.VolumePhase;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The indexes by which volumes, claims and pods find each other, and the writes that the volume
 /// controllers share.
@@ -30,6 +31,20 @@ final class VolumeBindings {
                     pod.asPod().claimNames().map(name -> pod.namespace() + "/" + name).toList());
 
     private VolumeBindings() {}
+
+    /// Whether a pod has ended, or is deleted and has no container that may run.
+    static boolean isDoneWithVolumes(KubeObject pod) {
+        return pod.asPod().isTerminal()
+                || (pod.isTerminating()
+                        && Stream.concat(
+                                        pod.asPod().containerStatuses(),
+                                        pod.status()
+                                                .path("ephemeralContainerStatuses")
+                                                .valueStream())
+                                .map(container -> container.path("state"))
+                                .allMatch(
+                                        state -> state.has("terminated") || state.has("waiting")));
+    }
 
     /// Sets the phase of a volume, unless it has it.
     ///

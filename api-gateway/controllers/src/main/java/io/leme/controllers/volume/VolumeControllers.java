@@ -10,14 +10,14 @@ import io.leme.machinery.apiclient.KubeObject;
 public final class VolumeControllers {
     private VolumeControllers() {}
 
-    public static void register(ControllerContext context) {
+    /// Binds claims to volumes, and reclaims the volumes of deleted claims.
+    public static void registerBinder(ControllerContext context, VolumeEraser eraser) {
         new ClaimBinder(context).watch();
-        new VolumeReclaimer(context).watch();
-        new EphemeralClaimController(context).watch();
-        reportExpansions(context);
+        new VolumeReclaimer(context, eraser).watch();
     }
 
-    private static void reportExpansions(ControllerContext context) {
+    /// Tells a claim that has grown that it waits for the resizer of its driver.
+    public static void registerExpander(ControllerContext context) {
         EventRecorder events =
                 context.events(context.clientOf("expand-controller"), "volume_expand");
         context.listen(

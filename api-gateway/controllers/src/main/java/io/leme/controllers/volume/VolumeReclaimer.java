@@ -16,19 +16,27 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Maintains the phase of volumes that are not bound, and applies the reclaim policy to those whose
-/// claim is gone. It changes objects only, never files.
+/// claim is gone. A volume whose files were not erased is neither deleted nor given to another
+/// claim.
 final class VolumeReclaimer extends ObjectController {
     private static final int WORKERS = 2;
+    private static final String NOT_ERASED =
+            "The built-in controllers erase no files. Erase them, then ";
+
+    /// Names the CSI driver that has taken over an in-tree volume, and reclaims it.
+    private static final String MIGRATED_TO = "pv.kubernetes.io/migrated-to";
 
     private final Informer claims;
+    private final VolumeEraser eraser;
 
-    VolumeReclaimer(ControllerContext context) {
+    VolumeReclaimer(ControllerContext context, VolumeEraser eraser) {
         super(
                 context,
                 ApiKind.VOLUME,
                 WORKERS,
                 VolumeBindings.ACCOUNT,
                 VolumeBindings.EVENT_SOURCE);
+        this.eraser = eraser;
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
     }
 
@@ -45,7 +53,11 @@ final class VolumeReclaimer extends ObjectController {
     protected void sync(KubeObject volume) {
         if (volume.asVolume().claimUid().isEmpty()) {
             setPhase(client, volume, VolumePhase.AVAILABLE, "");
-        } else {
+        } else if (volume.asVolume()
+                .claim()
+                .filter(name -> !name.namespace().isEmpty())
+                .isPresent()) {
+            // An incomplete reference can't be looked up, so its claim is not known to be gone.
             claimOf(volume).ifPresentOrElse(claim -> check(volume, claim), () -> release(volume));
         }
     }
@@ -115,7 +127,10 @@ final class VolumeReclaimer extends ObjectController {
                 volume.asVolume().is(VolumePhase.FAILED)
                         ? volume
                         : setPhase(client, volume, VolumePhase.RELEASED, "");
-        if (released.isTerminating()) {
+        if (released.isTerminating()
+                || released.annotation(MIGRATED_TO)
+                        .filter(driver -> !driver.isEmpty())
+                        .isPresent()) {
             return;
         }
         if (released.asVolume().has(ReclaimPolicy.DELETE) && !hasExternalDeleter(released)) {
@@ -136,7 +151,11 @@ final class VolumeReclaimer extends ObjectController {
     private void delete(KubeObject volume) {
         String path = volume.spec().at("/hostPath/path").asText("");
         if (path.matches(".*/tmp/.+")) {
-            client.delete(volume);
+            if (eraser.erase(volume)) {
+                client.delete(volume);
+            } else {
+                fail(volume, "VolumeFailedDelete", NOT_ERASED + "delete the volume.");
+            }
             return;
         }
         fail(
@@ -150,11 +169,13 @@ final class VolumeReclaimer extends ObjectController {
     }
 
     private void recycle(KubeObject volume) {
-        if (volume.spec().has("hostPath") || volume.spec().has("nfs")) {
+        if (!volume.spec().has("hostPath") && !volume.spec().has("nfs")) {
+            fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
+        } else if (eraser.erase(volume)) {
             unbind(volume);
             events.normal(volume, "VolumeRecycled", "Volume recycled");
         } else {
-            fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
+            events.warning(volume, "VolumeFailedRecycle", NOT_ERASED + "remove spec.claimRef.");
         }
     }
 

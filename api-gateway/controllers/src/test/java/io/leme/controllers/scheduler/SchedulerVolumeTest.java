@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.machinery.apiclient.ApiKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SchedulerVolumeTest extends SchedulerFixture {
     private static final String SELECTED_NODE = "volume.kubernetes.io/selected-node";
@@ -174,6 +177,89 @@ class SchedulerVolumeTest extends SchedulerFixture {
                         .formatted(get(ApiKind.POD, "web").reference().asController()));
 
         assertThat(nodeOf("web")).isEqualTo("a");
+    }
+
+    @Test
+    void aVolumeThatIsNotYetDetachedCountsAgainstTheLimit() {
+        ApiKind attachment = ApiKind.v1("storage.k8s.io", "VolumeAttachment", "volumeattachments");
+        create(
+                ApiKind.v1("storage.k8s.io", "CSINode", "csinodes"),
+                """
+                metadata: {name: a}
+                spec: {drivers: [{name: csi.example.com, nodeID: a, allocatable: {count: 1}}]}
+                """);
+        delete(ApiKind.NODE, "b");
+        volume("old", "1Gi", "");
+        create(
+                attachment,
+                """
+                metadata: {name: old}
+                spec: {attacher: csi.example.com, nodeName: a, source: {persistentVolumeName: old}}
+                """);
+        boundClaim("data", "ReadWriteOnce");
+        pod("web", mounts("data"));
+        assertThat(whyPending("web")).contains("exceed max volume count");
+
+        delete(attachment, "old");
+        advanceSeconds(1);
+        assertThat(nodeOf("web")).isEqualTo("a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"storageClassName: other", "capacity: {storage: 1Mi}"})
+    void aVolumeThatHasChangedSinceItWasChosenIsNotBound(String change) {
+        delayingClass("provisioner: kubernetes.io/no-provisioner");
+        volume("disk", "1Gi", "");
+        claim("data", "ReadWriteOnce");
+        intercept(request -> {
+            if (request.kind().equals(ApiKind.VOLUME)) {
+                admin.patch(get(ApiKind.VOLUME, "disk"), "", yaml("spec: {" + change + "}"));
+            }
+        });
+
+        pod("web", mounts("data"));
+        advanceSeconds(5);
+
+        assertThat(get(ApiKind.VOLUME, "disk").asVolume().claim()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    failure-domain.beta.kubernetes.io/zone: two | b
+                    topology.kubernetes.io/zone: six | ""
+                    topology.kubernetes.io/region: north | ""
+                    other: two | a
+                    """)
+    void aNodeWithAZoneNeedsEachLocationOfTheVolume(String label, String node) {
+        boundClaim("data", "ReadWriteOnce");
+        patch(ApiKind.VOLUME, "data", "metadata: {labels: {%s}}".formatted(label));
+
+        pod("web", mounts("data"));
+
+        assertThat(nodeOf("web")).isEqualTo(node);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    gcePersistentDisk: {pdName: d} | ""
+                    gcePersistentDisk: {pdName: d, readOnly: true} | a
+                    awsElasticBlockStore: {volumeID: d, readOnly: true} | ""
+                    rbd: {monitors: [m], image: d} | ""
+                    """)
+    void podsOfOneNodeShareAnInlineDiskOnlyIfItsTypeAndModeAllowIt(String disk, String second) {
+        delete(ApiKind.NODE, "b");
+        pod("web0", "volumes: [{name: v, %s}]".formatted(disk));
+        pod("web1", "volumes: [{name: v, %s}]".formatted(disk));
+
+        assertThat(nodesOfAllPods()).containsExactly("a", second);
     }
 
     private static String mounts(String claim) {

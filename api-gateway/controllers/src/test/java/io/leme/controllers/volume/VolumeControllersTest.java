@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeControllersTest extends ClusterFixture {
     private static final String EPHEMERAL_POD =
@@ -38,7 +39,7 @@ class VolumeControllersTest extends ClusterFixture {
 
     @BeforeEach
     void start() {
-        running = run(VolumeControllers::register);
+        running = run(VolumeControllersTest::register);
     }
 
     @Test
@@ -82,7 +83,7 @@ class VolumeControllersTest extends ClusterFixture {
         IntStream.range(0, 8).forEach(i -> claim("c" + i, ""));
         IntStream.range(0, 6).forEach(i -> volume("v" + i, ""));
 
-        run(VolumeControllers::register);
+        run(VolumeControllersTest::register);
         advanceSeconds(1);
 
         assertThat(list(VOLUME_CLAIM).stream().map(each -> each.asClaim().volumeName()))
@@ -178,9 +179,9 @@ class VolumeControllersTest extends ClusterFixture {
     @ParameterizedTest
     @CsvSource({
         "Retain, /data, Released",
-        "Recycle, /data, Available",
+        "Recycle, /data, Released",
         "Delete, /data, Failed",
-        "Delete, /tmp/data, gone"
+        "Delete, /tmp/data, Failed"
     })
     void theReclaimPolicyAppliesWhenTheClaimIsGone(String policy, String path, String outcome) {
         volume(
@@ -227,13 +228,13 @@ class VolumeControllersTest extends ClusterFixture {
     @Test
     void aBindingThatWasInterruptedIsCompletedWithTheSameVolume() {
         volume("large", "capacity: {storage: 5Gi}");
-        refuseWritesOfClaims();
+        refuseRequestsForClaims();
         claim("c", "");
         running.close();
         intercept(_ -> {});
         volume("better", "");
 
-        run(VolumeControllers::register);
+        run(VolumeControllersTest::register);
 
         assertThat(volumeOf("c")).isEqualTo("large");
         assertThat(phase(VOLUME, "better")).isEqualTo("Available");
@@ -241,7 +242,7 @@ class VolumeControllersTest extends ClusterFixture {
 
     @Test
     void anEphemeralVolumeGetsAClaimThatItsPodOwns() {
-        refuseWritesOfClaims();
+        refuseRequestsForClaims();
         KubeObject pod = create(POD, EPHEMERAL_POD);
         assertThat(events("p"))
                 .containsExactly(
@@ -265,7 +266,113 @@ class VolumeControllersTest extends ClusterFixture {
         assertThat(get(VOLUME_CLAIM, "p-scratch").isControlledBy(pod)).isTrue();
     }
 
-    private void refuseWritesOfClaims() {
+    @Test
+    void aVolumeThatNobodyHasErasedGoesToNoOtherClaim() {
+        volume("v", "persistentVolumeReclaimPolicy: Recycle");
+        claim("first", "");
+        claim("next", "");
+
+        delete(VOLUME_CLAIM, "first");
+
+        assertThat(volumeOf("next")).isEmpty();
+        assertThat(events("v"))
+                .singleElement()
+                .asString()
+                .startsWith("VolumeFailedRecycle")
+                .contains("erase no files");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    {} | Available
+                    {namespace: default, name: other} | Available
+                    {name: c, uid: old} | Pending
+                    {namespace: default, uid: old} | Pending
+                    {namespace: default, name: c, uid: old} | Released
+                    """)
+    void anyReferenceReservesAVolumeAndOnlyACompleteOneReleasesIt(String reference, String phase) {
+        volume("v", "claimRef: " + reference);
+        claim("c", "");
+        claim("named", "volumeName: v");
+
+        assertThat(phase(VOLUME, "v")).isEqualTo(phase);
+        assertThat(phase(VOLUME_CLAIM, "c")).isEqualTo("Pending");
+        assertThat(phase(VOLUME_CLAIM, "named")).isEqualTo("Pending");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "migrated-to, disks.test, Released",
+        "provisioned-by, disks.test, Released",
+        "provisioned-by, kubernetes.io/host-path, Failed"
+    })
+    void aVolumeOfADriverIsLeftForItToDelete(String annotation, String value, String phase) {
+        volume("v", "persistentVolumeReclaimPolicy: Delete");
+        patch(
+                VOLUME,
+                "v",
+                "metadata: {annotations: {pv.kubernetes.io/%s: %s}}".formatted(annotation, value));
+        claim("c", "");
+
+        delete(VOLUME_CLAIM, "c");
+
+        assertThat(phase(VOLUME, "v")).isEqualTo(phase);
+    }
+
+    @Test
+    void aVolumeIsReleasedOnlyWhenTheServerSaysThatItsClaimIsGone() {
+        volume("v", "");
+        claim("c", "");
+        Runnable repair = damage(VOLUME_CLAIM, "c");
+        patch(VOLUME, "v", "metadata: {labels: {a: b}}");
+        assertThat(phase(VOLUME, "v")).isEqualTo("Bound");
+
+        repair.run();
+        refuseRequestsForClaims();
+        delete(VOLUME_CLAIM, "c");
+        assertThat(phase(VOLUME, "v")).isEqualTo("Bound");
+
+        intercept(_ -> {});
+        advanceSeconds(60);
+        assertThat(phase(VOLUME, "v")).isEqualTo("Released");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "volumeName: missing"})
+    void aClaimThatWasNeverBoundIsPendingWhateverItsStatusSays(String fields) {
+        claim("c", fields);
+
+        patchStatus(VOLUME_CLAIM, "c", "{phase: Bound, capacity: {storage: 1Gi}}");
+
+        assertThat(get(VOLUME_CLAIM, "c").status()).isEqualTo(yaml("phase: Pending"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500Mi, 500Mi", "nonsense, 1Gi"})
+    void aClaimShowsTheSizeOfAFileSystemThatHasYetToGrow(String noted, String shown) {
+        volume("v", "");
+        patch(
+                VOLUME,
+                "v",
+                "metadata: {annotations: {volume.alpha.kubernetes.io/pre-resize-capacity: %s}}"
+                        .formatted(noted));
+
+        claim("c", "");
+
+        assertThat(get(VOLUME_CLAIM, "c").status().at("/capacity/storage").asText())
+                .isEqualTo(shown);
+    }
+
+    private static void register(ControllerContext context) {
+        VolumeControllers.registerBinder(context, VolumeEraser.NONE);
+        EphemeralClaimController.register(context);
+    }
+
+    private void refuseRequestsForClaims() {
         intercept(request -> {
             if (request.kind().equals(VOLUME_CLAIM)) {
                 throw ApiErrors.serviceUnavailable("down");

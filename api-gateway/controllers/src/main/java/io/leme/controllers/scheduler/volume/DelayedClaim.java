@@ -92,6 +92,15 @@ record DelayedClaim(
         return meant.isEmpty() ? usable(free, claim, bytes) : meant;
     }
 
+    /// Whether a volume without a `claimRef` can go to the claim.
+    static boolean suits(KubeObject volume, KubeObject claim) {
+        return claim.asClaim().volumeName().isEmpty()
+                && volume.asVolume().className().equals(claim.asClaim().className())
+                && isOffered(volume, claim)
+                && !usable(List.of(volume), claim, StorageObjects.bytes(claim.asClaim().size()))
+                        .isEmpty();
+    }
+
     private static boolean isOffered(KubeObject volume, KubeObject claim) {
         return volume.asVolume().is(VolumePhase.AVAILABLE)
                 && volume.matches(LabelSelector.ofObject(claim.spec().path("selector")))

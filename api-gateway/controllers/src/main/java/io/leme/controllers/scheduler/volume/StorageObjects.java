@@ -16,7 +16,8 @@ public record StorageObjects(
         Informer classes,
         Informer csiNodes,
         Informer csiDrivers,
-        Informer capacities) {
+        Informer capacities,
+        Informer attachments) {
     private static final String GROUP = "storage.k8s.io";
 
     public static StorageObjects of(ControllerContext context) {
@@ -26,7 +27,8 @@ public record StorageObjects(
                 context.informer(ApiKind.STORAGE_CLASS),
                 context.informer(ApiKind.v1(GROUP, "CSINode", "csinodes")),
                 context.informer(ApiKind.CSI_DRIVER),
-                context.informer(ApiKind.v1(GROUP, "CSIStorageCapacity", "csistoragecapacities")));
+                context.informer(ApiKind.v1(GROUP, "CSIStorageCapacity", "csistoragecapacities")),
+                context.informer(ApiKind.v1(GROUP, "VolumeAttachment", "volumeattachments")));
     }
 
     Optional<KubeObject> classOf(KubeObject claim) {

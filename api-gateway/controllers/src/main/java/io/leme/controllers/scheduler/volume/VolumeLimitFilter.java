@@ -1,6 +1,7 @@
 package io.leme.controllers.scheduler.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.controllers.informer.ObjectIndex;
 import io.leme.controllers.scheduler.filter.NodeFilter;
 import io.leme.controllers.scheduler.filter.NodeRejection;
 import io.leme.controllers.scheduler.filter.Obstacle;
@@ -18,6 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// NodeVolumeLimits: a node attaches at most as many volumes of a CSI driver as its CSINode says.
+/// Those that are not yet detached from it count too.
 final class VolumeLimitFilter implements NodeFilter {
     private static final NodeRejection TOO_MANY =
             NodeRejection.resolvable(Obstacle.VOLUMES, "node(s) exceed max volume count");
@@ -55,8 +57,16 @@ final class VolumeLimitFilter implements NodeFilter {
             return false;
         }
         Set<Attachment> attached = attachments(node.pods());
-        attached.removeIf(each -> !each.driver().equals(driver));
-        return attached.addAll(own) && attached.size() > limit;
+        if (!attached.addAll(own)) {
+            return false;
+        }
+        for (KubeObject each : storage.attachments().indexed(ObjectIndex.NODE_NAME, node.name())) {
+            storage.volumes()
+                    .get("", each.spec().at("/source/persistentVolumeName").asText())
+                    .flatMap(VolumeLimitFilter::ofVolume)
+                    .ifPresent(attached::add);
+        }
+        return attached.stream().filter(each -> each.driver().equals(driver)).count() > limit;
     }
 
     private Set<Attachment> attachments(Collection<PodFootprint> pods) {
@@ -79,7 +89,11 @@ final class VolumeLimitFilter implements NodeFilter {
                     .map(found -> found.tree().path("provisioner").asText())
                     .map(driver -> new Attachment(driver, "claim " + claim.key()));
         }
-        return Optional.ofNullable(volume.get().spec().get("csi"))
+        return ofVolume(volume.get());
+    }
+
+    private static Optional<Attachment> ofVolume(KubeObject volume) {
+        return Optional.ofNullable(volume.spec().get("csi"))
                 .map(csi ->
                         new Attachment(
                                 csi.path("driver").asText(), csi.path("volumeHandle").asText()));

@@ -53,6 +53,10 @@ public record VolumePreBinder(ApiClient client, StorageObjects storage) {
                 throw new PlanFailedException(
                         "pv \"%s\" is bound to another claim".formatted(volume.name()));
             }
+            if (!volume.spec().has("claimRef") && !DelayedClaim.suits(volume, claim)) {
+                throw new PlanFailedException(
+                        "pv \"%s\" no longer suits its claim".formatted(volume.name()));
+            }
             if (!volume.spec().path("claimRef").has("uid")) {
                 client.update(volume, changed -> setClaim(changed, claim));
             }

@@ -7,6 +7,7 @@ import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.volume.VolumeEraser;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.DefaultStorageClass;
@@ -27,6 +28,9 @@ import java.util.List;
 /// Creates a volume for each claim that the binder hands to it, expands it when the claim grows,
 /// and deletes it when it is released.
 public final class SimulatedProvisioner extends ObjectController {
+    /// Simulated pods write no files, so each volume counts as erased.
+    public static final VolumeEraser ERASER = _ -> true;
+
     private static final String CLASS_NAME = "standard";
 
     /// The name of the provisioner and of its CSI driver.

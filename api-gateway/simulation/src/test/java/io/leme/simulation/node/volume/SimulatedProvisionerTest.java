@@ -12,6 +12,8 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulatedProvisionerTest extends ClusterFixture {
     private static final String CLAIM =
@@ -22,7 +24,28 @@ class SimulatedProvisionerTest extends ClusterFixture {
 
     @BeforeEach
     void startBinder() {
-        run(VolumeControllers::register);
+        run(context -> VolumeControllers.registerBinder(context, SimulatedProvisioner.ERASER));
+        run(VolumeControllers::registerExpander);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Recycle, Available", "Delete, gone"})
+    void aSimulatedHostPathCountsAsErased(String policy, String outcome) {
+        create(
+                VOLUME,
+                """
+                metadata: {name: v}
+                spec: {accessModes: [ReadWriteOnce], capacity: {storage: 1Gi},
+                  hostPath: {path: /tmp/v}, persistentVolumeReclaimPolicy: %s,
+                  claimRef: {namespace: default, name: gone, uid: gone}}
+                """
+                        .formatted(policy));
+
+        assertThat(
+                        find(VOLUME, "v")
+                                .map(each -> each.status().path("phase").asText())
+                                .orElse("gone"))
+                .isEqualTo(outcome);
     }
 
     @Test
