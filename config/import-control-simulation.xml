@@ -28,6 +28,10 @@
     <allow pkg="io.leme.simulation.node"/>
   </subpackage>
 
+  <subpackage name="metric">
+    <allow pkg="io.leme.controllers.autoscaling"/>
+  </subpackage>
+
   <subpackage name="network">
     <allow pkg="io.leme.simulation.network"/>
     <allow pkg="io.leme.simulation.node"/>

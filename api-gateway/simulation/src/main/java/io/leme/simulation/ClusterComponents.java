@@ -21,6 +21,7 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informers;
 import io.leme.controllers.informer.WriteRate;
 import io.leme.controllers.job.CronJobController;
+import io.leme.controllers.job.FinishedJobCleaner;
 import io.leme.controllers.job.JobController;
 import io.leme.controllers.nodelifecycle.NodeLifecycleController;
 import io.leme.controllers.nodelifecycle.PodGarbageCollector;
@@ -44,6 +45,7 @@ import io.leme.simulation.backend.LocalPorts;
 import io.leme.simulation.backend.ServiceBackends;
 import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
+import io.leme.simulation.metric.AnnotatedMetrics;
 import io.leme.simulation.network.IngressAddresses;
 import io.leme.simulation.network.LoadBalancerController;
 import io.leme.simulation.network.PodServers;
@@ -203,19 +205,23 @@ public final class ClusterComponents implements AutoCloseable {
     private static void addControllers(ControllerContext context, boolean simulated) {
         DeploymentController.register(context);
         ReplicaSetController.register(context);
+        ReplicaSetController.registerForReplicationControllers(context);
         StatefulSetController.register(context);
         DaemonSetController.register(context);
         JobController.register(context);
         CronJobController.register(context);
+        FinishedJobCleaner.register(context);
         EndpointSliceController.register(context);
         EndpointsController.register(context);
         EndpointMirroringController.register(context);
         DisruptionController.register(context);
-        AutoscalerController.register(context, simulated);
+
         if (simulated) {
             SimulatedNodeLifecycle.register(context);
+            AnnotatedMetrics.register(context);
         } else {
             NodeLifecycleController.register(context);
+            AutoscalerController.register(context);
         }
         TaintEvictionController.register(context);
         PodGarbageCollector.register(context);

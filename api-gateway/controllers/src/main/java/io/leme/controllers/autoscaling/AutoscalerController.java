@@ -1,10 +1,10 @@
 package io.leme.controllers.autoscaling;
 
 import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
-import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
@@ -20,35 +20,36 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// A change of the pods or of the target causes an evaluation only if the target has exactly its
 /// replicas, all ready. While pods start or stop, their metrics do not show the lasting load, and
-/// each rescaling would cause the next. With real nodes, such a change waits for the interval.
+/// each rescaling would cause the next. If metrics lag, such a change waits for the interval.
 public final class AutoscalerController extends ObjectController {
     private static final int WORKERS = 2;
 
-    private final boolean simulated;
-    private final ApiClient annotated;
+    private final MetricSource metrics;
     private final Informer pods;
 
     /// One entry for each autoscaler that exists.
     private final Map<NamespacedName, AutoscalerState> states = new ConcurrentHashMap<>();
 
-    private AutoscalerController(ControllerContext context, boolean simulated) {
+    private AutoscalerController(ControllerContext context, MetricSource metrics) {
         super(context, ApiKind.AUTOSCALER, WORKERS, "horizontal-pod-autoscaler");
-        this.simulated = simulated;
-        this.annotated = simulated ? context.administrator("system:metrics-simulation") : client;
+        this.metrics = metrics;
         this.pods = context.informer(ApiKind.POD);
     }
 
-    /// @param simulated whether annotations and simulated nodes stand in for metrics servers
-    public static void register(ControllerContext context, boolean simulated) {
-        new AutoscalerController(context, simulated).listen();
+    public static void register(ControllerContext context) {
+        register(context, new MetricServers(context.gateway().aggregated()));
+    }
+
+    /// @return takes the autoscalers whose metrics are known to have changed
+    public static Controller register(ControllerContext context, MetricSource metrics) {
+        var self = new AutoscalerController(context, metrics);
+        self.listen();
+        return self.controller;
     }
 
     private void listen() {
-        controller.watch(objects, AutoscalerController::affectsScaling);
-        if (simulated) {
-            context.listen(context.informer(ApiKind.NAMESPACE), this::metricsChanged);
-            context.listen(context.informer(ApiKind.SERVICE), this::metricsChanged);
-        }
+        controller.watch(objects, change -> change.affects(KubeObject::spec));
+
         context.listen(pods, this::podChanged);
         context.onReset(() -> {
             states.keySet().forEach(controller::enqueue);
@@ -57,18 +58,9 @@ public final class AutoscalerController extends ObjectController {
         context.scalableWorkloads().forEach(each -> context.listen(each, this::workloadChanged));
     }
 
-    private static boolean affectsScaling(Change change) {
-        return change.affects(KubeObject::spec) || affectsAnnotations(change);
-    }
-
-    private static boolean affectsAnnotations(Change change) {
-        return change.affects(object -> object.metadata().path("annotations"));
-    }
-
-    /// Notices a target that is created after its autoscaler, is scaled by somebody else, or gets
-    /// another simulated load by an annotation.
+    /// Notices a target that is created after its autoscaler, or is scaled by somebody else.
     private void workloadChanged(Change change) {
-        if (!affectsScaling(change)) {
+        if (!change.affects(KubeObject::spec)) {
             return;
         }
         KubeObject workload = change.object();
@@ -76,18 +68,6 @@ public final class AutoscalerController extends ObjectController {
             if (autoscaler.spec().at("/scaleTargetRef/name").asText().equals(workload.name())) {
                 controller.enqueue(autoscaler.key());
             }
-        }
-    }
-
-    /// Notices the annotations of the objects that usually have `Object` and `External` metrics.
-    private void metricsChanged(Change change) {
-        KubeObject object = change.object();
-        String namespace = object.namespace().isEmpty() ? object.name() : object.namespace();
-        List<KubeObject> readers = objects.in(namespace);
-        if (!readers.isEmpty()
-                && affectsAnnotations(change)
-                && change.anyState(MetricAnnotation::isOn)) {
-            controller.enqueueAll(readers);
         }
     }
 
@@ -127,10 +107,9 @@ public final class AutoscalerController extends ObjectController {
 
     private void evaluate(KubeObject autoscaler, AutoscalerState state) {
         Instant now = context.now();
-        var values =
-                new MetricValues(annotated, context.gateway().aggregated(), autoscaler, simulated);
+
         ZeroScaling zero = ZeroScaling.of(context.gateway().features());
-        var evaluation = new AutoscalerEvaluation(client, events, autoscaler, values, zero, now);
+        var evaluation = new AutoscalerEvaluation(client, events, autoscaler, metrics, zero, now);
         Optional<ScaleTarget> target = evaluation.readTarget();
         Optional<LabelSelector> selector = target.flatMap(ScaleTarget::selector);
         // Before the pods are read, so that no change of them is missed.
@@ -157,8 +136,7 @@ public final class AutoscalerController extends ObjectController {
     /// Whether the evaluation waits until the target has settled. It does not if the target is
     /// outside `minReplicas` and `maxReplicas`, because correcting that needs no metrics.
     private boolean canWait(ScaleTarget target, List<KubeObject> pods, KubeObject autoscaler) {
-        // Real metrics lag, so they would still show the load from before the last rescaling.
-        return (!simulated || !target.isSettled(pods))
+        return (metrics.lags() || !target.isSettled(pods))
                 && ScalingBehavior.of(autoscaler.spec()).allows(target.replicas());
     }
 

@@ -20,7 +20,7 @@ final class AutoscalerEvaluation {
     private final KubeObject autoscaler;
     private final Instant now;
     private final AutoscalerStatus status;
-    private final MetricValues values;
+    private final MetricSource values;
     private final ZeroScaling zero;
     private boolean rescaled;
 
@@ -28,7 +28,7 @@ final class AutoscalerEvaluation {
             ApiClient client,
             EventRecorder events,
             KubeObject autoscaler,
-            MetricValues values,
+            MetricSource values,
             ZeroScaling zero,
             Instant now) {
         this.values = values;
@@ -195,8 +195,11 @@ final class AutoscalerEvaluation {
     /// While a metric fails, the others may only scale up, because the failing one might be high.
     private Optional<ScaleDecision> fromMetrics(
             ScaleTarget target, List<KubeObject> pods, ScalingBehavior behavior) {
-        var usage = new TargetUsage(() -> values.usage(client, target.selector().orElseThrow()));
-        var metrics = new MetricProposals(usage, values, pods, target, behavior, now);
+        var usage =
+                new TargetUsage(() ->
+                        values.usage(autoscaler.namespace(), target.selector().orElseThrow()));
+        var metrics =
+                new MetricProposals(usage, values, client, autoscaler, pods, target, behavior, now);
         List<MetricOutcome> outcomes =
                 autoscaler.spec().path("metrics").valueStream().map(metrics::of).toList();
         status.metrics(outcomes);

@@ -3,7 +3,10 @@ package io.leme.controllers.autoscaling;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.apiclient.ApiClient;
+import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
 import java.time.Instant;
 import java.util.HashMap;
@@ -17,7 +20,9 @@ import java.util.stream.Collectors;
 /// `External` metrics have one value for all pods, even if there is no pod.
 record MetricProposals(
         TargetUsage usage,
-        MetricValues values,
+        MetricSource values,
+        ApiClient client,
+        KubeObject autoscaler,
         List<KubeObject> pods,
         ScaleTarget scaled,
         ScalingBehavior behavior,
@@ -45,7 +50,7 @@ record MetricProposals(
                     TargetUsage.Samples.of(
                             pods, pod -> Optional.ofNullable(byPod.get(pod.name())), _ -> false);
             long wanted =
-                    MetricAnnotation.millis(source.at("/target/averageValue").asText()).orElse(1L);
+                    MetricServers.millis(source.at("/target/averageValue").asText()).orElse(1L);
             return new MetricOutcome.Proposal(
                     replicas(new UsageTarget.AverageValue(wanted), samples),
                     "pods metric " + name,
@@ -61,7 +66,8 @@ record MetricProposals(
 
     private Map<String, Long> podValues(JsonNode metric) throws MetricUnavailableException {
         try {
-            return values.ofPods(metric, scaled.kind(), scaled.selector().orElseThrow(), pods);
+            return values.ofPods(
+                    autoscaler, metric, scaled.kind(), scaled.selector().orElseThrow(), pods);
         } catch (MetricUnavailableException failure) {
             throw new MetricUnavailableException(
                     "unable to get metric "
@@ -156,7 +162,12 @@ record MetricProposals(
                                 scaled.name().namespace(),
                                 described.path("name").asText());
         try {
-            long total = values.ofObject(source.path("metric"), described);
+            long total =
+                    values.ofObject(
+                            autoscaler,
+                            source.path("metric"),
+                            kindOf(described),
+                            described.path("name").asText());
             // Kubernetes calls an object's metric external if its target is an average.
             return propose(
                     "Object",
@@ -169,10 +180,18 @@ record MetricProposals(
         }
     }
 
+    private ApiKind kindOf(JsonNode described) throws MetricUnavailableException {
+        try {
+            return ScaleTarget.kindOf(client, described);
+        } catch (ApiException unknown) {
+            throw MetricServers.unavailable("custom", String.valueOf(unknown.getMessage()));
+        }
+    }
+
     private MetricOutcome external(JsonNode source) {
         String name = source.at("/metric/name").asText();
         try {
-            long total = values.external(source.path("metric"));
+            long total = values.external(autoscaler, source.path("metric"));
             return propose(
                     "External",
                     source,
@@ -195,7 +214,7 @@ record MetricProposals(
     private MetricOutcome propose(
             String type, JsonNode source, boolean average, long total, String metric) {
         Optional<Long> wanted =
-                MetricAnnotation.millis(
+                MetricServers.millis(
                         source.path("target").path(average ? AVERAGE : VALUE).asText());
         String field = type.toLowerCase(Locale.ROOT);
         if (wanted.isEmpty()) {

@@ -25,8 +25,7 @@ record PodResource(String name, String container) {
     Optional<Long> usage(KubeObject metrics) {
         List<Optional<Long>> amounts =
                 counted(metrics.tree().path("containers").valueStream())
-                        .map(each ->
-                                MetricAnnotation.millis(each.path("usage").path(name).asText()))
+                        .map(each -> MetricServers.millis(each.path("usage").path(name).asText()))
                         .toList();
         return amounts.isEmpty() || amounts.contains(Optional.empty())
                 ? Optional.empty()
@@ -59,7 +58,7 @@ record PodResource(String name, String container) {
     }
 
     private Optional<Long> requestOf(JsonNode containerOrPod) {
-        return MetricAnnotation.millis(
+        return MetricServers.millis(
                 containerOrPod.path("resources").path("requests").path(name).asText());
     }
 

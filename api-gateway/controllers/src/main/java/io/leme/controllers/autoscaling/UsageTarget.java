@@ -12,7 +12,7 @@ import java.util.Optional;
 sealed interface UsageTarget {
     static UsageTarget of(JsonNode target, PodResource resource, List<KubeObject> pods)
             throws MetricUnavailableException {
-        Optional<Long> average = MetricAnnotation.millis(target.path("averageValue").asText());
+        Optional<Long> average = MetricServers.millis(target.path("averageValue").asText());
         if (average.isPresent()) {
             return new AverageValue(average.get());
         }

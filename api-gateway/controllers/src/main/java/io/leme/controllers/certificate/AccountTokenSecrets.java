@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 /// It is replaced when the signing key is.
 ///
 /// @param signingKeyId empty while it is unknown
-record AccountTokenSecrets(
+public record AccountTokenSecrets(
         Informer secrets,
         Informer configMaps,
         ApiClient client,
@@ -45,7 +45,7 @@ record AccountTokenSecrets(
     private static final ObjectIndex TOKENS =
             ObjectIndex.where(AccountTokenSecrets::isToken, KubeObject::namespace);
 
-    static void register(ControllerContext context, Optional<Path> tokenKeys) {
+    public static void register(ControllerContext context, Optional<Path> tokenKeys) {
         var self =
                 new AccountTokenSecrets(
                         context.informer(ApiKind.SECRET),

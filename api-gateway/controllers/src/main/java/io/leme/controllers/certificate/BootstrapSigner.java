@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 
 /// Signs the kubeconfig in `kube-public/cluster-info` with each bootstrap token, so that a node
 /// that has only a token can tell the real cluster from another.
-record BootstrapSigner(
+public record BootstrapSigner(
         Informer configMaps, Informer secrets, ApiClient client, InstantSource wallClock) {
     private static final String SIGNATURE_PREFIX = "jws-kubeconfig-";
 
-    static void register(ControllerContext context) {
+    public static void register(ControllerContext context) {
         var self =
                 new BootstrapSigner(
                         context.informer(ApiKind.CONFIG_MAP),

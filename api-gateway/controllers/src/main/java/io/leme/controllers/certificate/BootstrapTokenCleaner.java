@@ -7,12 +7,12 @@ import io.leme.machinery.apiclient.KubeObject;
 import java.time.Duration;
 
 /// Deletes bootstrap tokens when they expire.
-final class BootstrapTokenCleaner extends ObjectController {
+public final class BootstrapTokenCleaner extends ObjectController {
     private BootstrapTokenCleaner(ControllerContext context) {
         super(context, ApiKind.SECRET, 1, "token-cleaner");
     }
 
-    static void register(ControllerContext context) {
+    public static void register(ControllerContext context) {
         var self = new BootstrapTokenCleaner(context);
         self.controller.watch(
                 self.objects, change -> BootstrapToken.of(change.object()).isPresent());

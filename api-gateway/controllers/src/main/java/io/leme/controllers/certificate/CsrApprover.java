@@ -16,11 +16,11 @@ import java.util.Optional;
 
 /// Approves a kubelet's request for a client certificate if the requester may create the
 /// subresource `nodeclient`, or `selfnodeclient` for a certificate in its own name.
-record CsrApprover(Informer requests, ApiClient client) {
+public record CsrApprover(Informer requests, ApiClient client) {
     private static final ApiKind ACCESS_REVIEW =
             ApiKind.v1("authorization.k8s.io", "SubjectAccessReview", "subjectaccessreviews");
 
-    static void register(ControllerContext context) {
+    public static void register(ControllerContext context) {
         ApiClient client = context.clientOf(Csr.ACCOUNT);
         var self = new CsrApprover(context.informer(ApiKind.SIGNING_REQUEST), client);
         context.controller("csr-approver", 1, self::sync).watch(self.requests);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// It waits in wall time, because otherwise a request would be gone before a person could approve
 /// it when cluster time runs fast.
-final class CsrCleaner extends ObjectController {
+public final class CsrCleaner extends ObjectController {
     private static final Duration ANSWERED = Duration.ofHours(1);
     private static final Duration UNANSWERED = Duration.ofDays(1);
 
@@ -26,7 +26,7 @@ final class CsrCleaner extends ObjectController {
         super(context, ApiKind.SIGNING_REQUEST, 1, Csr.ACCOUNT);
     }
 
-    static void register(ControllerContext context) {
+    public static void register(ControllerContext context) {
         var self = new CsrCleaner(context);
         self.controller.watch(self.objects);
     }

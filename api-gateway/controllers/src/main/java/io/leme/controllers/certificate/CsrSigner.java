@@ -20,12 +20,12 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /// Signs the approved requests for the built-in signers, or marks them as failed.
-record CsrSigner(
+public record CsrSigner(
         Informer requests, ApiClient client, IdentityFiles authority, InstantSource wallClock) {
     private static final Duration MIN_LIFETIME = Duration.ofMinutes(10);
     private static final Duration MAX_LIFETIME = Duration.ofDays(365);
 
-    static void register(ControllerContext context, IdentityFiles authority) {
+    public static void register(ControllerContext context, IdentityFiles authority) {
         ApiClient client = context.clientOf(Csr.ACCOUNT);
         Informer requests = context.informer(ApiKind.SIGNING_REQUEST);
         var self = new CsrSigner(requests, client, authority, context.clock().wallClock());

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// Deletes a Job and its pods `ttlSecondsAfterFinished` after it has finished.
-final class FinishedJobCleaner extends ObjectController {
+public final class FinishedJobCleaner extends ObjectController {
     private static final String TTL = "ttlSecondsAfterFinished";
 
     private final NewJobs newJobs;
@@ -21,7 +21,7 @@ final class FinishedJobCleaner extends ObjectController {
         this.newJobs = new NewJobs(context);
     }
 
-    static void register(ControllerContext context) {
+    public static void register(ControllerContext context) {
         var self = new FinishedJobCleaner(context);
         self.controller.watch(
                 self.objects, change -> change.anyState(job -> expiry(job).isPresent()));

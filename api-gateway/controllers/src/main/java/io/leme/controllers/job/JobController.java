@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The controller of Jobs, and the two that clean up after it.
+/// The controller of Jobs, and the one that releases their orphaned pods.
 public final class JobController extends ObjectController {
     /// Bounds the pacing, because the counters of a Job also include pods that are long gone.
     private static final int MAX_PACED_PODS = 20_000;
@@ -39,7 +39,6 @@ public final class JobController extends ObjectController {
         context.listen(self.objects, change -> self.enqueue(change.object()));
         context.listen(context.informer(ApiKind.POD), self::podChanged);
         OrphanedJobPods.register(context);
-        FinishedJobCleaner.register(context);
     }
 
     @Override

@@ -42,6 +42,9 @@ public final class ReplicaSetController extends ObjectController {
 
     public static void register(ControllerContext context) {
         new ReplicaSetController(context, ApiKind.REPLICA_SET, "replicaset-controller").listen();
+    }
+
+    public static void registerForReplicationControllers(ControllerContext context) {
         new ReplicaSetController(context, ApiKind.REPLICATION_CONTROLLER, "replication-controller")
                 .listen();
     }

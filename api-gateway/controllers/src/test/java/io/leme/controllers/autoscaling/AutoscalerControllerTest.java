@@ -9,14 +9,12 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.replicaset.ReplicaSetController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
-import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,14 +34,9 @@ class AutoscalerControllerTest extends ClusterFixture {
     private ControllerContext running;
 
     @BeforeEach
-    void start() throws InterruptedException {
+    void start() {
         run(ReplicaSetController::register);
         startAutoscaler();
-    }
-
-    @AfterEach
-    void stop() {
-        running.close();
     }
 
     @Test
@@ -108,7 +101,7 @@ class AutoscalerControllerTest extends ClusterFixture {
     }
 
     @Test
-    void aRestartBeginsTheWindowAnew() throws InterruptedException {
+    void aRestartBeginsTheWindowAnew() {
         createTarget(2, "0");
         autoscale("", HALF_CPU);
         advanceSeconds(200);
@@ -267,22 +260,9 @@ class AutoscalerControllerTest extends ClusterFixture {
         assertThat(reasons()).contains("AmbiguousSelector");
     }
 
-    private void startAutoscaler() throws InterruptedException {
-        ApiTransport.Factory transports =
-                (user, manager) ->
-                        new FixedPodMetrics(shared.transports().open(user, manager), usage);
+    private void startAutoscaler() {
         running =
-                new ControllerContext(
-                        new ControllerContext.Shared(
-                                transports,
-                                shared.informers(),
-                                clock,
-                                shared.random(),
-                                shared.gateway()),
-                        "kube-controller-manager");
-        AutoscalerController.register(running, /* simulated= */ true);
-        running.start();
-        settle();
+                run(context -> AutoscalerController.register(context, new FixedPodMetrics(usage)));
     }
 
     private void createTarget(int replicas, String cpu) {
@@ -337,7 +317,7 @@ class AutoscalerControllerTest extends ClusterFixture {
         return get(AUTOSCALER, "scaler").status();
     }
 
-    /// Without that of `ScaledToZero`, which [CustomMetricsTest] covers.
+    /// Without that of `ScaledToZero`, which `CustomMetricsTest` covers.
     private String reasons() {
         return String.join(" ", status().path("conditions").findValuesAsText("reason"))
                 .replace(" NotScaledToZero", "");

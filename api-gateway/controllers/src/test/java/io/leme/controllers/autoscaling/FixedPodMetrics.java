@@ -1,44 +1,56 @@
 package io.leme.controllers.autoscaling;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.machinery.apiclient.ApiRequest;
-import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelSelector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
-/// A transport that answers lists of PodMetrics with the usage that a test has set.
+/// Has the usage that a test has set, and no other metrics.
 ///
-/// @param usage of the container `app`, by the name of the pod
-record FixedPodMetrics(ApiTransport next, Map<String, ObjectNode> usage) implements ApiTransport {
+/// @param byPod of the container `app`
+record FixedPodMetrics(Map<String, ObjectNode> byPod) implements MetricSource {
+    private static final MetricSource NONE = new MetricServers(AggregatedApis.NONE);
+
     @Override
-    public Listing list(ApiKind kind, String namespace, LabelSelector selector) {
+    public List<KubeObject> usage(String namespace, LabelSelector pods) {
         List<KubeObject> items = new ArrayList<>();
-        usage.forEach((pod, amounts) -> {
-            ObjectNode metrics = kind.newObject(namespace, pod);
+        byPod.forEach((pod, amounts) -> {
+            ObjectNode metrics = ApiKind.POD_METRICS.newObject(namespace, pod);
             metrics.putArray("containers").addObject().put("name", "app").set("usage", amounts);
-            items.add(new KubeObject(kind, metrics));
+            items.add(new KubeObject(ApiKind.POD_METRICS, metrics));
         });
-        return new Listing(items, List.of(), 0);
+        return items;
     }
 
     @Override
-    public ObjectNode send(ApiRequest request) {
-        return next.send(request);
+    public Map<String, Long> ofPods(
+            KubeObject autoscaler,
+            JsonNode metric,
+            ApiKind target,
+            LabelSelector selector,
+            List<KubeObject> pods)
+            throws MetricUnavailableException {
+        return NONE.ofPods(autoscaler, metric, target, selector, pods);
     }
 
     @Override
-    public void watch(ApiKind kind, long resourceVersion, WatchListener listener)
-            throws InterruptedException {
-        next.watch(kind, resourceVersion, listener);
+    public long ofObject(KubeObject autoscaler, JsonNode metric, ApiKind kind, String name)
+            throws MetricUnavailableException {
+        return NONE.ofObject(autoscaler, metric, kind, name);
     }
 
     @Override
-    public Optional<ApiKind> discover(String apiVersion, String kind) {
-        return next.discover(apiVersion, kind);
+    public long external(KubeObject autoscaler, JsonNode metric) throws MetricUnavailableException {
+        return NONE.external(autoscaler, metric);
+    }
+
+    @Override
+    public boolean lags() {
+        return false;
     }
 }

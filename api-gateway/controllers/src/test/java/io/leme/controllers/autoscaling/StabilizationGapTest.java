@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.ClusterFixture;
-import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.machinery.apiclient.ApiTransport;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,24 +15,10 @@ class StabilizationGapTest extends ClusterFixture {
     private static final ApiKind SET = ApiKind.REPLICA_SET;
 
     private final Map<String, ObjectNode> usage = new ConcurrentHashMap<>();
-    private ControllerContext running;
 
     @BeforeEach
-    void start() throws InterruptedException {
-        ApiTransport.Factory transports =
-                (user, manager) ->
-                        new FixedPodMetrics(shared.transports().open(user, manager), usage);
-        running =
-                new ControllerContext(
-                        new ControllerContext.Shared(
-                                transports,
-                                shared.informers(),
-                                clock,
-                                shared.random(),
-                                shared.gateway()),
-                        "kube-controller-manager");
-        AutoscalerController.register(running, /* simulated= */ true);
-        running.start();
+    void start() {
+        run(context -> AutoscalerController.register(context, new FixedPodMetrics(usage)));
         create(
                 ApiKind.POD,
                 """
@@ -43,11 +26,6 @@ class StabilizationGapTest extends ClusterFixture {
                 spec: {containers: [{name: app, image: i}]}
                 """);
         setReady("web-1", true);
-    }
-
-    @AfterEach
-    void stop() {
-        running.close();
     }
 
     @Test

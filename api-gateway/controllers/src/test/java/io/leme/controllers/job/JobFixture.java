@@ -17,6 +17,7 @@ abstract class JobFixture extends ClusterFixture {
     @BeforeEach
     final void startController() {
         controller = run(JobController::register);
+        run(FinishedJobCleaner::register);
     }
 
     protected void stop() {

@@ -51,6 +51,7 @@ class ReplicaSetControllerTest extends ClusterFixture {
 
     @Test
     void aReplicationControllerDoesTheSameWithoutCountingTerminatingPods() {
+        run(ReplicaSetController::registerForReplicationControllers);
         create(
                 ApiKind.REPLICATION_CONTROLLER,
                 "{metadata: {name: web}, spec: {replicas: 1, selector: {app: web}, template: %s}}"

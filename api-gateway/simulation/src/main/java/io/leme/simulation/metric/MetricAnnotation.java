@@ -1,19 +1,15 @@
-package io.leme.controllers.autoscaling;
+package io.leme.simulation.metric;
 
+import io.leme.controllers.autoscaling.MetricServers;
+import io.leme.controllers.autoscaling.MetricUnavailableException;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.SimulationKeys;
-import io.leme.machinery.meta.format.Quantity;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.Optional;
 
 /// An annotation that holds the value of a metric.
 record MetricAnnotation(String key) {
     private static final String OWN = "metric.";
     private static final int MAX_NAME_CHARS = 63;
-
-    /// Bounds an amount, so that it is a `long` also after a multiplication by 100.
-    private static final BigDecimal MAX_MILLIS = BigDecimal.valueOf(Long.MAX_VALUE / 100);
 
     static MetricAnnotation own(String metric) {
         return named(OWN + metric);
@@ -40,17 +36,10 @@ record MetricAnnotation(String key) {
                 .anyMatch(each -> each.getKey().startsWith(SimulationKeys.PREFIX + OWN));
     }
 
-    /// The thousandths of a quantity; empty if the text is none.
-    static Optional<Long> millis(String quantity) {
-        return Quantity.amount(quantity)
-                .map(amount -> amount.movePointRight(3).setScale(0, RoundingMode.CEILING))
-                .map(amount -> amount.min(MAX_MILLIS).max(MAX_MILLIS.negate()).longValue());
-    }
-
     /// Empty if the object does not have the annotation.
     Optional<Long> of(KubeObject object) throws MetricUnavailableException {
         Optional<String> text = object.annotation(key);
-        Optional<Long> value = text.flatMap(MetricAnnotation::millis);
+        Optional<Long> value = text.flatMap(MetricServers::millis);
         if (text.isPresent() && value.isEmpty()) {
             throw new MetricUnavailableException(
                     "the annotation %s of %s %s must be a quantity such as 30 or 500m"

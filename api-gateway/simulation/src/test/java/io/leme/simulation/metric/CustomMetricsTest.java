@@ -1,8 +1,9 @@
-package io.leme.controllers.autoscaling;
+package io.leme.simulation.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.autoscaling.AutoscalerController;
 import io.leme.controllers.config.GatewayFacilities;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.replicaset.ReplicaSetController;
@@ -195,7 +196,11 @@ class CustomMetricsTest extends ClusterFixture {
                                 shared.random(),
                                 gateway),
                         "kube-controller-manager");
-        AutoscalerController.register(running, simulated);
+        if (simulated) {
+            AnnotatedMetrics.register(running);
+        } else {
+            AutoscalerController.register(running);
+        }
         running.start();
         create(
                 SET,

@@ -1,4 +1,4 @@
-package io.leme.controllers.autoscaling;
+package io.leme.simulation.metric;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +15,7 @@ class AutoscalerWakeUpTest extends ClusterFixture {
 
     @BeforeEach
     void start() {
-        run(each -> AutoscalerController.register(each, /* simulated= */ true));
+        run(AnnotatedMetrics::register);
         create(
                 ApiKind.AUTOSCALER,
                 """
