@@ -70,7 +70,7 @@ final class UpFollowTest {
         }
         assertThatThrownBy(() -> new InProcessCluster(data))
                 .hasMessageContaining("start it with --follow=http://127.0.0.1:" + port);
-        try (var view = new InProcessCluster(data, follow, archive)) {
+        try (var view = new InProcessCluster(data, follow, archive, "--follow-accept-any-source")) {
             assertThat(get(view, "/readyz")).isEqualTo("ok");
             assertThat(get(view, MAPS)).contains("green");
             replaceSource(view, port);

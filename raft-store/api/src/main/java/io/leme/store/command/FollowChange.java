@@ -9,11 +9,14 @@ public sealed interface FollowChange extends Command {
     /// Replaces the state, if it still equals `from`.
     record Transition(FollowState from, FollowState to) implements FollowChange {}
 
+    /// Replaces the notes, if they still equal `from`. From format 6 on.
+    record Note(SourceNotes from, SourceNotes to) implements FollowChange {}
+
     /// Data from the source. The session keeps a late command of a former leader, or of an earlier
     /// connection, from overwriting newer data.
     record Copy(long session, Content content) implements FollowChange {
         public boolean needsSpace() {
-            return !(content instanceof Compaction);
+            return !(content instanceof Compaction || content instanceof Unstage);
         }
     }
 
@@ -50,4 +53,12 @@ public sealed interface FollowChange extends Command {
     record Users(Bytes encoded) implements Content {}
 
     record Compaction(long revision) implements Content {}
+
+    /// Stores a part of a snapshot beside the copy that it is to replace. From format 6 on.
+    ///
+    /// @param index counts the parts from 0
+    record Stage(long index, Content part) implements Content {}
+
+    /// Removes a staged part: imports the first during an import, and otherwise discards the last.
+    record Unstage() implements Content {}
 }

@@ -28,7 +28,7 @@ public record FollowState(
         PROMOTED
     }
 
-    /// @param clusterId 0 once the source is known not to continue the history of the follower
+    /// @param clusterId 0 while no member of the source continues the history of the follower
     /// @param promotions that the data had been through at the source
     /// @param bumpRevision of the empty row that `etcdutl snapshot restore --bump-revision` leaves,
     ///   which counts in the source's hashes; 0 if there is none
@@ -59,6 +59,16 @@ public record FollowState(
     /// Whether the cluster has a copy whose history the source continues, as far as is known.
     public boolean isCurrentCopy() {
         return isFollower() && phase != Phase.IMPORTING && source.clusterId != 0;
+    }
+
+    /// Whether the cluster keeps a whole copy to which its source can add nothing.
+    public boolean hasDiverged() {
+        return phase == Phase.FOLLOWING && source.clusterId == 0;
+    }
+
+    /// Whether both are in the same phase of the same attempt.
+    public boolean isSameStep(FollowState other) {
+        return phase == other.phase && fence.equals(other.fence);
     }
 
     public long promotions() {

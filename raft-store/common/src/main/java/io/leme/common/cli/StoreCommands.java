@@ -23,6 +23,7 @@ public final class StoreCommands {
             --follow-user NAME[:PASSWORD]  User of the source, with the role root.
             --follow-password TEXT  Password of --follow-user.
             --follow-check-interval DURATION = 15m  Time between comparisons of all keys.
+            --follow-accept-any-source  Drop the copy for a source that was wiped or restored.
             """;
 
     private static final String FORWARDING =
@@ -324,6 +325,8 @@ public final class StoreCommands {
                     * --abort  Cancel an unfinished promotion, and remove its fence.
                     * --force  Take over from a lost source. Its latest writes may be missing.
                     --bump-revision N = 1000000000  With --force, add N to the revision.
+                    --allow-two-writers  With --force, go on though another cluster may run.
+                    * --accept-source  Do not promote: drop the copy for what the source has now.
                     """
                             + ENDPOINTS);
 

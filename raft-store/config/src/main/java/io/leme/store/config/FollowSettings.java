@@ -12,13 +12,16 @@ import java.util.stream.Stream;
 /// The cluster that a member follows, and its credentials there.
 ///
 /// @param checkInterval between two comparisons of the hashes
+/// @param acceptsAnySource whether a source with another history replaces the copy, unless it is
+///   empty
 public record FollowSettings(
         List<URI> endpoints,
         Optional<Path> authority,
         Optional<KeyFiles> certificate,
         Optional<Login> login,
         Mode mode,
-        Duration checkInterval) {
+        Duration checkInterval,
+        boolean acceptsAnySource) {
     private static final int FIRST_FORMAT = 5;
 
     public enum Mode {
@@ -44,7 +47,12 @@ public record FollowSettings(
             FlagValues values, MemberSettings.Urls urls, MemberSettings.Security security) {
         if (values.given("--follow").isEmpty()) {
             // Not the user and the password, because a warning shows the value.
-            Stream.of("--follow-forward-writes", "--follow-cacert", "--follow-cert", "--follow-key")
+            Stream.of(
+                            "--follow-forward-writes",
+                            "--follow-accept-any-source",
+                            "--follow-cacert",
+                            "--follow-cert",
+                            "--follow-key")
                     .forEach(flag -> values.warnNoEffect(flag, "there is no --follow"));
             return Optional.empty();
         }
@@ -79,7 +87,8 @@ public record FollowSettings(
                         KeyFiles.of(chain, key),
                         values.login("--follow-user", "--follow-password"),
                         mode,
-                        values.durationOrDefault("--follow-check-interval")));
+                        values.durationOrDefault("--follow-check-interval"),
+                        values.isOn("--follow-accept-any-source")));
     }
 
     private static Mode mode(FlagValues values) {

@@ -46,7 +46,8 @@ final class FollowSettingsTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Mode.STANDBY,
-                                Duration.ofMinutes(15)));
+                                Duration.ofMinutes(15),
+                                false));
         assertThat(follow("--follow=a:1 --follow-forward-writes").mode())
                 .isEqualTo(Mode.FORWARDING);
         assertThat(follow("--follow=a:1 --follow-view --max-storage-format=5").mode())

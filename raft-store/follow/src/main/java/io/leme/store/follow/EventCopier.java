@@ -2,11 +2,10 @@ package io.leme.store.follow;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.leme.store.command.Alarm;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
-import io.leme.store.command.SwitchAlarm;
+import io.leme.store.command.SourceNotes;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import java.io.IOException;
@@ -33,6 +32,7 @@ final class EventCopier {
     private final long session;
     private final LeaderLoop loop;
     private final KeyComparison comparison;
+    private final SourceIdentity identity;
     private final MetadataPoller metadata;
     private final ExecutorService threads;
     private volatile boolean hashing;
@@ -50,20 +50,30 @@ final class EventCopier {
         this.session = session;
         this.threads = replica.newThreads("follow-session");
         this.loop = loop;
+        this.identity = new SourceIdentity(replica);
         this.comparison = new KeyComparison(replica, source);
         this.metadata = new MetadataPoller(replica, source, session);
         this.activeNanos = replica.nanos();
     }
 
     /// Checks a source that may have been replaced since the last session, before any event is
-    /// copied. A large one is hashed only at the usual interval.
+    /// copied. Without a reason for doubt, a large one is hashed only at the usual interval.
     void verify() {
-        comparison.compareLatestEvents();
-        if (comparison.isQuick() && replica.parts.state().isComplete()) {
-            compareHashes(replica.revision());
+        identity.requireLatestEvents(source);
+        boolean inDoubt = replica.state().hasDiverged() || replica.notes().otherHistory();
+        if (replica.parts.state().isComplete()) {
+            CostlyStep step = loop.steps().comparison();
+            if (inDoubt || (step.isDue() && comparison.isQuick())) {
+                step.run(() -> compareHashes(replica.revision()));
+            }
         }
+        // gRPC reconnects by itself, so only the watch shows that one process has given all
+        // answers.
+        responses.requireOpen();
         // No new key may arrive under old permissions.
-        metadata.copyUsers();
+        CostlyStep users = loop.steps().users();
+        users.run(metadata::copyUsers);
+        users.reset();
     }
 
     /// Returns when this member no longer leads a follower.
@@ -124,10 +134,10 @@ final class EventCopier {
     }
 
     private void poll() {
-
         while (isCurrent()) {
             FollowState state = replica.state();
             if (state.phase() == Phase.PROMOTING && state.session() == session) {
+                requireSameSource();
                 new Switchover(replica, source, metadata, threads).run(state);
             } else {
                 pollOnce();
@@ -140,15 +150,16 @@ final class EventCopier {
 
     private boolean isCurrent() {
         FollowState state = replica.state();
-        return state.isFollower()
-                && state.session() == session
-                && replica.parts.leadership().isLeader();
+        return state.isFollower() && state.session() == session && loop.leads();
     }
 
     private void pollOnce() {
         loop.requireNoAlarm();
         try {
-            if (source.header().getRevision() <= replica.revision()) {
+            SourceNotes.Sighting sighting = identity.sight(source);
+            requireSameSource();
+            identity.remember(sighting);
+            if (sighting.revision() <= replica.revision()) {
                 activeNanos = replica.nanos();
             }
             metadata.copyUsers();
@@ -167,6 +178,15 @@ final class EventCopier {
         }
     }
 
+    /// A proxy keeps the watch open while the cluster behind it is replaced.
+    private void requireSameSource() {
+        if (!CallRouter.continues(replica.applied(), source.header())
+                || identity.hasNewLog(source)) {
+            throw new FollowException("the source has changed behind its connection");
+        }
+        responses.requireOpen();
+    }
+
     private void compareRegularly() {
         while (!threads.isShutdown()) {
             replica.pause(loop.untilComparison());
@@ -178,6 +198,9 @@ final class EventCopier {
                     POLL_INTERVAL)) {
                 try {
                     compareHashes(0);
+                } catch (FollowException.Diverged different) {
+                    requireSameSource();
+                    throw new FollowException.Damaged(FollowException.describe(different));
                 } catch (StatusRuntimeException | StoreErrorException failure) {
                     // Ending the session would drop the events that wait to be copied.
                     LOG.atLevel(threads.isShutdown() ? Level.DEBUG : Level.WARN)
@@ -189,7 +212,6 @@ final class EventCopier {
         }
     }
 
-    /// The alarm holds back the new snapshot, because the source may be the one that is damaged.
     private void compareHashes(long revision) {
         hashing = true;
         loop.comparing();
@@ -200,9 +222,6 @@ final class EventCopier {
             loop.comparisons.increment();
         } catch (FollowException.Diverged different) {
             if (isCurrent()) {
-                LOG.error("{}; raising a CORRUPT alarm", different.getMessage());
-                var alarm = new Alarm(replica.parts.leadership().self(), Alarm.Kind.CORRUPT);
-                replica.propose(new SwitchAlarm(alarm, true));
                 throw different;
             }
             throw new StoreErrorException(StoreError.FOLLOW_CONFLICT);

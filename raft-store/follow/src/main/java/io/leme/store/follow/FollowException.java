@@ -11,8 +11,22 @@ sealed class FollowException extends RuntimeException {
     }
 
     /// The source does not continue the history of the follower.
-    static final class Diverged extends FollowException {
+    static sealed class Diverged extends FollowException {
         Diverged(String message) {
+            super(message);
+        }
+    }
+
+    /// The source has compacted what would show whether it continues that history.
+    static final class Compacted extends Diverged {
+        Compacted(long revision) {
+            super("the source has compacted its history past revision " + revision);
+        }
+    }
+
+    /// The source was followed up to a revision at which its keys differ, so one side is damaged.
+    static final class Damaged extends Diverged {
+        Damaged(String message) {
             super(message);
         }
     }

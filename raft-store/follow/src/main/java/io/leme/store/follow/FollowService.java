@@ -84,7 +84,7 @@ final class FollowService extends FollowGrpc.FollowImplBase {
                         .setPromotions(now.promotions())
                         .setPromotedRevision(now.isFollower() ? 0 : now.revision())
                         .setOutcome(now.outcome());
-        return follower.isPresent() && now.phase() != FollowState.Phase.PROMOTED
+        return follower.isPresent()
                 ? follower.get().describe(status)
                 : CompletableFuture.completedFuture(status);
     }

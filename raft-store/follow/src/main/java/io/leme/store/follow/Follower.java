@@ -22,6 +22,7 @@ import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.telemetry.Metrics;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.PromoteRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,15 @@ import org.slf4j.LoggerFactory;
 /// The part of a member that `--follow` adds. After a promotion it stays out of the way of calls,
 /// until the cluster is fenced and follows its successor.
 public final class Follower implements AutoCloseable {
+    static final String DIVERGED =
+            "the source does not continue the copy, which is kept; unless the source returns or"
+                    + " a snapshot proves its history, run 'leme promote' with --force or"
+                    + " --accept-source";
+
+    private static final String OWN_DATA =
+            "this cluster has taken writes through a member without --follow, so it can't follow";
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration REMINDER = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(Follower.class);
     private static final int MAX_PROMOTE_CALLS = 8;
 
@@ -47,8 +57,12 @@ public final class Follower implements AutoCloseable {
     private final Semaphore promoteCalls = new Semaphore(MAX_PROMOTE_CALLS);
     private final LeaderLoop loop;
     private final SourceMonitor monitor;
+    private final FenceGuard guard;
     private final CallRouter router;
     private final CompletableFuture<Void> complete = new CompletableFuture<>();
+
+    /// Only a former source may have data of its own.
+    private volatile boolean wasFenced;
 
     public Follower(FollowerParts parts, FollowSettings settings) {
         this.parts = parts;
@@ -57,6 +71,11 @@ public final class Follower implements AutoCloseable {
         this.loop = new LeaderLoop(replica);
         this.monitor = new SourceMonitor(replica, threads);
         this.router = new CallRouter(replica, monitor);
+        this.guard = new FenceGuard(replica);
+        var lostSource = new LostSourceCheck(replica, monitor, loop);
+        loop.members.serve(
+                FollowerMembers.Question.OBJECTION,
+                () -> CompletableFuture.supplyAsync(lostSource::objection, threads));
     }
 
     /// Has to be called when the log is replayed, and [#applied] is called for each later entry.
@@ -68,6 +87,7 @@ public final class Follower implements AutoCloseable {
             SourceCheck.requireNoOwnData(replica);
             FollowState state = replica.state();
             if (state.isFollower()
+                    && !state.hasDiverged()
                     && !replica.hasSameEndpoints()
                     && SourceCheck.requireOneCluster(
                                     parts.settings(), replica.settings, replica::connect)
@@ -87,7 +107,8 @@ public final class Follower implements AutoCloseable {
                                 replica.changes.signal();
                             }
                         });
-        for (Runnable task : List.of(loop, monitor, this::superviseAttempts)) {
+        for (Runnable task :
+                List.of(loop, monitor, guard, this::superviseAttempts, this::superviseCopy)) {
             var _ =
                     CompletableFuture.runAsync(task, threads)
                             .whenComplete((_, failure) -> {
@@ -111,18 +132,12 @@ public final class Follower implements AutoCloseable {
         FollowState state = replica.state();
         while (true) {
             FollowState before = state;
-            Predicate<FollowState> isSame =
-                    now -> now.phase() == before.phase() && now.fence().equals(before.fence());
+            Predicate<FollowState> isSame = before::isSameStep;
             if (!replica.changes.until(() -> !isSame.test(replica.state()), Promotion.TIMEOUT)
                     && before.phase() == Phase.PROMOTING) {
                 try {
-                    replica.update(now ->
-                            isSame.test(now)
-                                    ? now.aborted(
-                                            "the source was not fenced and drained within "
-                                                    + Promotion.TIMEOUT.toSeconds()
-                                                    + " s")
-                                    : now);
+                    replica.update(
+                            now -> isSame.test(now) ? now.aborted(Promotion.TIMED_OUT) : now);
                 } catch (StoreErrorException failure) {
                     LOG.warn("cannot abort the promotion: {}", failure.getMessage());
                 }
@@ -136,6 +151,57 @@ public final class Follower implements AutoCloseable {
         }
     }
 
+    /// Logs the alarms that last, and upgrades the format when all members allow it.
+    private void superviseCopy() {
+        var reminder = new RetryPause(parts.ticker(), REMINDER, REMINDER);
+        List<String> before = List.of();
+        while (true) {
+            List<String> alarms = alarms();
+            if (!alarms.equals(before)) {
+                reminder.reset();
+            } else if (reminder.isOver()) {
+                alarms.forEach(alarm -> LOG.error("{}", alarm));
+                reminder.next();
+            }
+            before = alarms;
+            if (replica.state().isFollower() && !replica.stagesSnapshots() && loop.leads()) {
+                try {
+                    loop.members.raiseFormat();
+                } catch (FollowException | StoreErrorException failure) {
+                    LOG.debug("the format stays: {}", failure.getMessage());
+                }
+            }
+            replica.pause(CHECK_INTERVAL);
+        }
+    }
+
+    /// What needs an operator. They are no alarms of etcd's API, which jobs disarm.
+    private List<String> alarms() {
+        FollowState state = replica.state();
+        List<String> alarms = new ArrayList<>();
+        guard.secondWriter().ifPresent(alarms::add);
+        if (guard.mayBeFenced()) {
+            alarms.add(FenceGuard.MAY_BE_FENCED);
+        }
+        if (state.isFollower() && monitor.isFencedByOther()) {
+            alarms.add(SourceMonitor.FENCED_BY_OTHER);
+        }
+        if (state.hasDiverged()) {
+            alarms.add(DIVERGED);
+        }
+        if (state.phase() == Phase.NONE && parts.state().revision() > 1 && !isFormerSource()) {
+            alarms.add(OWN_DATA);
+        }
+        return alarms;
+    }
+
+    private boolean isFormerSource() {
+        if (replica.isFenced()) {
+            wasFenced = true;
+        }
+        return wasFenced;
+    }
+
     /// Completes when this member first has a complete copy.
     public CompletableFuture<Void> complete() {
         return complete.copy();
@@ -143,7 +209,7 @@ public final class Follower implements AutoCloseable {
 
     private boolean hasData() {
         return parts.state().isComplete()
-                && (replica.state().phase() != Phase.NONE || parts.state().revision() > 1);
+                && (replica.state().phase() != Phase.NONE || isFormerSource());
     }
 
     private void requireData() {
@@ -251,11 +317,20 @@ public final class Follower implements AutoCloseable {
             return StoreError.TOO_MANY_REQUESTS.failedFuture();
         }
         return CompletableFuture.supplyAsync(
-                        () -> new Promotion(replica, monitor, router, loop).run(request), threads)
+                        () -> new Promotion(replica, monitor, router, loop, guard).run(request),
+                        threads)
                 .whenComplete((_, _) -> promoteCalls.release());
     }
 
     CompletableFuture<FollowStatus.Builder> describe(FollowStatus.Builder status) {
+        List<String> problems = alarms();
+        status.setDiverged(replica.state().hasDiverged())
+                .setSourceMayBeFenced(guard.mayBeFenced())
+                .setSecondWriter(guard.secondWriter().isPresent());
+        if (status.getPhase() == FollowStatus.Phase.PROMOTED) {
+            return CompletableFuture.completedFuture(
+                    status.setProblem(String.join("; ", problems)));
+        }
         if (status.getPhase() == FollowStatus.Phase.NONE && !hasData()) {
             status.setPhase(FollowStatus.Phase.IMPORTING)
                     .addAllSourceEndpoints(replica.settings.endpointTexts());
@@ -263,16 +338,15 @@ public final class Follower implements AutoCloseable {
         status.setSourceRevision(monitor.sourceRevision())
                 .setLagSeconds(monitor.lagSeconds())
                 .setForwardsWrites(replica.settings.mode() == FollowSettings.Mode.FORWARDING);
-        OptionalLong leader = parts.leadership().leader();
-        CompletableFuture<String> problem =
-                leader.isPresent()
-                        ? loop.problemOf(leader.getAsLong())
-                        : StoreError.NO_LEADER.failedFuture();
-        if (monitor.isFencedByOther()) {
-            problem = CompletableFuture.completedFuture(SourceMonitor.FENCED_BY_OTHER);
-        }
-        return problem.exceptionally(_ -> "this member can't reach a leader")
-                .thenApply(status::setProblem);
+        return loop.members
+                .askLeader(FollowerMembers.Question.PROBLEM)
+                .exceptionally(_ -> "this member can't reach a leader that has --follow")
+                .thenApply(problem -> {
+                    if (!problem.isEmpty()) {
+                        problems.add(problem);
+                    }
+                    return status.setProblem(String.join("; ", problems));
+                });
     }
 
     public void register(Metrics metrics) {
@@ -292,6 +366,18 @@ public final class Follower implements AutoCloseable {
                                 ? (double)
                                         Math.max(0, monitor.sourceRevision() - replica.revision())
                                 : 0);
+        metrics.gauge(
+                "leme_store_follow_diverged",
+                "Whether the copy is kept though the source does not continue it.",
+                () -> replica.state().hasDiverged() ? 1 : 0);
+        metrics.gauge(
+                "leme_store_follow_source_fenced",
+                "Whether the source may still have the fence of an aborted promotion.",
+                () -> guard.mayBeFenced() ? 1 : 0);
+        metrics.gauge(
+                "leme_store_follow_second_writer",
+                "Whether the former source of this promoted cluster takes writes.",
+                () -> guard.secondWriter().isPresent() ? 1 : 0);
         metrics.counter(
                 "leme_store_follow_snapshots_total",
                 "Snapshots that have replaced the copy, and forced promotions.",

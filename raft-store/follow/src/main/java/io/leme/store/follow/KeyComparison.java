@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.leme.store.apply.FollowRow;
 import io.leme.store.command.FollowState;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
@@ -25,10 +26,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Compares the keys of this member with those of the source. Throws [FollowException.Diverged] if
 /// they differ.
 record KeyComparison(Replica replica, SourceMember source) {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyComparison.class);
     private static final Duration HASH_TIMEOUT = Duration.ofMinutes(1);
     private static final long QUICK_BYTES = 32 << 20;
 
@@ -53,37 +57,40 @@ record KeyComparison(Replica replica, SourceMember source) {
                 throw new FollowException.Diverged(
                         "the source has gone back before revision "
                                 + last
-                                + ", probably by a restore");
+                                + ", so it was wiped or restored");
             }
             if (source.isCompacted(last)) {
-                throw new FollowException.Diverged(
-                        "the source has compacted its history past revision " + last);
+                throw new FollowException.Compacted(last);
             }
             long first =
                     Math.max(Math.max(1, view.compactRevision()), last - SAMPLED_REVISIONS + 1);
             for (RevisionEvents each :
                     view.history(_ -> true, first, last, SAMPLED_REVISIONS, false).revisions()) {
-                compare(each.events().getLast(), each.revision());
+                Event event = each.events().getLast();
+                if (!agrees(
+                        new KeyVersion(event.kv(), 0, event.kind() != Event.Kind.PUT),
+                        each.revision())) {
+                    throw new FollowException.Diverged(
+                            "the source has another revision "
+                                    + each.revision()
+                                    + ", so it was wiped or restored");
+                }
             }
         }
     }
 
-    private void compare(Event event, long revision) {
+    /// Whether the source has that version at `revision`, or has compacted it.
+    boolean agrees(KeyVersion event, long revision) {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(ResponseConverter.byteString(event.kv().key()))
-                        .setRevision(revision)
-                        .setSerializable(true);
+                        .setRevision(revision);
         try {
             List<VersionedKeyValue> found = atSource(request.build());
-            if (!found.equals(event.kind() == Event.Kind.PUT ? List.of(event.kv()) : List.of())) {
-                throw new FollowException.Diverged(
-                        "the source has another revision "
-                                + revision
-                                + ", probably after a restore");
-            }
+            return found.equals(event.deletion() ? List.of() : List.of(event.kv()));
         } catch (StatusRuntimeException refused) {
             requireCompacted(refused);
+            return true;
         }
     }
 
@@ -121,9 +128,7 @@ record KeyComparison(Replica replica, SourceMember source) {
             throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);
         }
         try (ReadView view = replica.parts.state().open()) {
-            // Without any key, etcd also hashes the compacted rows that it has not removed yet.
-            if (theirs.getCompactRevision() < view.compactRevision()
-                    || view.range(RequestConverter.range(page(ALL, at, 1))).count() == 0) {
+            if (theirs.getCompactRevision() < view.compactRevision()) {
                 return compareRanges();
             }
             var position =
@@ -131,6 +136,11 @@ record KeyComparison(Replica replica, SourceMember source) {
             if (theirs.getHash()
                     != new HashKvCalculator(view.rows(), position)
                             .upTo(at, state.source().bumpRevision())) {
+                // etcd also hashes compacted rows, if its index keeps no key at that revision.
+                if (theirs.getCompactRevision() > 0) {
+                    LOG.info("the hashes differ at revision {}, comparing the keys", at);
+                    return compareRanges();
+                }
                 throw different(at);
             }
             return at;
@@ -191,6 +201,10 @@ record KeyComparison(Replica replica, SourceMember source) {
             }
             return next;
         }
+    }
+
+    static long countKeys(ReadView view) {
+        return view.range(RequestConverter.range(page(ALL, 0, 1))).count();
     }
 
     private static RangeRequest page(ByteString from, long revision, int keys) {

@@ -20,7 +20,7 @@ import java.util.List;
 /// The client side of `leme promote`. The cluster does the work, so this may be killed at any time.
 public final class PromoteCommand implements AutoCloseable {
     /// A plan reads all keys on both sides.
-    private static final Duration PLAN_TIMEOUT = Duration.ofMinutes(30);
+    static final Duration PLAN_TIMEOUT = Duration.ofMinutes(30);
 
     private final MemberConnection connection;
     private final PrintStream out;
@@ -46,8 +46,17 @@ public final class PromoteCommand implements AutoCloseable {
     /// @param revisionBump positive for a forced promotion
     /// @return false if it was not confirmed
     public boolean promote(long revisionBump, Confirmation confirmation) throws IOException {
+        return promote(revisionBump, false, confirmation);
+    }
+
+    /// @param allowTwoWriters whether a forced promotion goes on despite signs of another writer
+    public boolean promote(long revisionBump, boolean allowTwoWriters, Confirmation confirmation)
+            throws IOException {
         boolean forced = revisionBump > 0;
-        var request = PromoteRequest.newBuilder().setRevisionBump(revisionBump);
+        var request =
+                PromoteRequest.newBuilder()
+                        .setRevisionBump(revisionBump)
+                        .setAllowTwoWriters(allowTwoWriters);
         out.println(
                 forced
                         ? "Checking that the source is down."
@@ -57,6 +66,7 @@ public final class PromoteCommand implements AutoCloseable {
             out.printf(
                     "This cluster was already promoted, at revision %d.%n",
                     plan.getPromotedRevision());
+            warn(plan);
             return true;
         }
         show(plan, revisionBump);
@@ -73,11 +83,17 @@ public final class PromoteCommand implements AutoCloseable {
                     "the promotion has not ended yet; run the command again, or with --abort");
         }
         if (result.getPhase() != Phase.PROMOTED) {
+            String reason =
+                    result.getOutcome().isEmpty()
+                            ? "the follower has changed since the plan"
+                            : result.getOutcome();
             throw new IOException(
-                    "not promoted, so the source stays in charge: "
-                            + (result.getOutcome().isEmpty()
-                                    ? "the follower has changed since the plan"
-                                    : result.getOutcome()));
+                    "not promoted: "
+                            + reason
+                            + "\n"
+                            + (result.getSourceMayBeFenced()
+                                    ? "Warning: " + FenceGuard.MAY_BE_FENCED + "."
+                                    : "This follower has no fence at the source."));
         }
         out.printf(
                 "Promoted at revision %d: %s.%n",
@@ -114,7 +130,28 @@ public final class PromoteCommand implements AutoCloseable {
                       4. Take writes at the same revision. Watches and leases continue.
                     """);
         }
+        warn(plan);
+    }
+
+    private void warn(FollowStatus plan) {
         plan.getWarningsList().forEach(warning -> out.println("Warning: " + warning + "."));
+    }
+
+    /// Replaces a copy that the source does not continue.
+    ///
+    /// @return false if it was not confirmed
+    public boolean acceptSource(Confirmation confirmation) throws IOException {
+        warn(call(PromoteRequest.newBuilder().setAction(Action.PLAN_ACCEPT), ""));
+        if (!confirmation.isGiven()) {
+            return false;
+        }
+        out.println("Copying the source.");
+        FollowStatus result =
+                call(
+                        PromoteRequest.newBuilder().setAction(Action.ACCEPT_SOURCE),
+                        "\n'leme status' shows the outcome.");
+        out.printf("Following from revision %d.%n", result.getHeader().getRevision());
+        return true;
     }
 
     public void abort() throws IOException {
@@ -136,6 +173,7 @@ public final class PromoteCommand implements AutoCloseable {
                     FollowGrpc.newBlockingStub(connection.channel())
                             .withDeadlineAfter(
                                     request.getAction() == Action.PLAN
+                                                    || request.getAction() == Action.ACCEPT_SOURCE
                                             ? PLAN_TIMEOUT
                                             : Duration.ofMinutes(1))
                             .promote(request.build());

@@ -1,37 +1,44 @@
 package io.leme.store.follow;
 
-import io.grpc.StatusRuntimeException;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
+import io.leme.store.command.SourceNotes;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
-import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.PromoteRequest;
-import io.leme.wire.rpc.ClusterGrpc;
-import io.leme.wire.rpc.MemberListRequest;
-import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import javax.net.ssl.SSLException;
+import java.util.Optional;
 
 /// Plans, begins and aborts a promotion on the member that an operator has called. The leader does
 /// the rest ([Switchover]), so nothing depends on the caller once it has begun. Throws
 /// [FollowException] for a request that would not be safe.
-record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, LeaderLoop loop) {
+record Promotion(
+        Replica replica,
+        SourceMonitor monitor,
+        CallRouter router,
+        LeaderLoop loop,
+        FenceGuard guard) {
     /// Writes wait no longer than this for a promotion, which is then aborted.
     static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    static final String TIMED_OUT =
+            "the source was not fenced and drained within " + TIMEOUT.toSeconds() + " s";
 
     /// @return the warnings of a plan
     List<String> run(PromoteRequest request) {
         FollowState state = replica.current();
         boolean forced = request.getRevisionBump() > 0;
-        if (replica.settings.mode() == FollowSettings.Mode.VIEW) {
+        boolean accepts =
+                request.getAction() == PromoteRequest.Action.PLAN_ACCEPT
+                        || request.getAction() == PromoteRequest.Action.ACCEPT_SOURCE;
+        if (replica.settings.mode() == FollowSettings.Mode.VIEW && !accepts) {
             throw new FollowException("the store of 'leme up --follow' can't be promoted");
         }
         if (state.phase() == Phase.NONE || state.phase() == Phase.IMPORTING) {
@@ -44,18 +51,25 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         switch (request.getAction()) {
             case PLAN -> {
                 if (forced && state.isFollower()) {
-                    return planForced();
+                    return planForced(request);
                 }
-                return state.phase() == Phase.FOLLOWING ? plan(state) : List.of();
+                guard.findSecondWriter();
+                return state.phase() == Phase.FOLLOWING
+                        ? plan(state)
+                        : guard.secondWriter().stream().toList();
             }
             case PROMOTE -> {
                 if (forced) {
-                    force(request.getRevisionBump(), new Fence(request.getFence()));
+                    force(request);
                 } else {
                     promote(new Fence(request.getFence()));
                 }
             }
             case ABORT -> abort();
+            case PLAN_ACCEPT -> {
+                return planAcceptance();
+            }
+            case ACCEPT_SOURCE -> accept();
             case UNRECOGNIZED -> throw new FollowException("unknown action");
         }
         return List.of();
@@ -64,9 +78,15 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
     private List<String> plan(FollowState state) {
         loop.requireNoAlarm();
         SourceMember source = source();
-        SourceCheck.requireVersion(source.status().getVersion());
-        FollowStatus.Phase theirs = source.followStatus().getPhase();
-        if (theirs != FollowStatus.Phase.NONE && theirs != FollowStatus.Phase.PROMOTED) {
+        List<String> warnings = rivalWarnings();
+        if (SourceCheck.requireStatus(source).getVersion().startsWith("3.5.")
+                && replica.parts.state().auth().enabled()) {
+            warnings.add(
+                    "while it is fenced, etcd 3.5 lets any client change users and turn off"
+                            + " authentication, until it restarts. Let only the follower reach it,"
+                            + " and stop it right after the promotion");
+        }
+        if (SourceCheck.isFollower(source.followStatus())) {
             throw new FollowException(
                     "the source is a follower itself, and has to be promoted first");
         }
@@ -74,11 +94,55 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         // A connection of its own, because the monitor gives up one on which a hash blocks reads.
         try (var hashed = replica.connect(source.endpoint())) {
             new KeyComparison(replica, hashed).compareHashes(0);
-            var members =
-                    hashed.read(
-                            ClusterGrpc.getMemberListMethod(),
-                            MemberListRequest.getDefaultInstance());
-            return new SourceClients(replica.settings).warnings(members.getMembersList());
+            warnings.addAll(
+                    new SourceClients(replica.settings)
+                            .warnings(hashed.members().getMembersList()));
+        }
+        return warnings;
+    }
+
+    private List<String> rivalWarnings() {
+        List<String> warnings = new ArrayList<>();
+        if (replica.notes().rival() == SourceNotes.Rival.GONE) {
+            warnings.add("another follower once fenced the source; check that it takes no writes");
+        }
+        return warnings;
+    }
+
+    private List<String> planAcceptance() {
+        requireDiverged();
+        SourceCheck.requireOneCluster(replica.parts.settings(), replica.settings, replica::connect);
+        List<String> warnings = new ArrayList<>();
+        warnings.add(
+                "the copy of revision "
+                        + replica.revision()
+                        + " and its history are dropped; 'leme snapshot save' keeps them");
+        warnings.addAll(
+                replica.askEach(
+                        replica.settings.endpoints(),
+                        source ->
+                                Optional.of(
+                                        "%s is at revision %d"
+                                                .formatted(
+                                                        source.endpoint(),
+                                                        source.header().getRevision()))));
+        return warnings;
+    }
+
+    private void accept() {
+        requireDiverged();
+        String problem = Waits.result(loop.members.askLeader(FollowerMembers.Question.ACCEPT));
+        // So that the response shows the new copy.
+        replica.current();
+        if (!problem.isEmpty()) {
+            throw new FollowException(problem);
+        }
+    }
+
+    private void requireDiverged() {
+        loop.requireNoAlarm();
+        if (!replica.state().hasDiverged()) {
+            throw new FollowException("the copy has not diverged from a source");
         }
     }
 
@@ -92,6 +156,9 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
     private void catchUp() {
         if (monitor.isFencedByOther()) {
             throw new FollowException(SourceMonitor.FENCED_BY_OTHER);
+        }
+        if (replica.state().hasDiverged()) {
+            throw new FollowException(Follower.DIVERGED);
         }
         router.awaitUsers();
     }
@@ -107,33 +174,20 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
                         : now);
         replica.changes.until(
                 () -> replica.state().phase() != Phase.PROMOTING, TIMEOUT.multipliedBy(2));
+        guard.removeAborted();
     }
 
     private void abort() {
-        FollowState state =
-                replica.update(
-                        now -> isPromotable(now) ? now.aborted("aborted by an operator") : now);
-        if (!state.isFollower()) {
-            return;
+        replica.update(now -> isPromotable(now) ? now.aborted("aborted by an operator") : now);
+        guard.removeAborted();
+        if (guard.mayBeFenced()) {
+            throw new FollowException("the promotion is aborted, but " + FenceGuard.MAY_BE_FENCED);
         }
-        List<String> problems = new ArrayList<>();
-        for (URI endpoint : replica.settings.endpoints()) {
-            try (var source = replica.connect(endpoint)) {
-                source.remove(state.fence());
-                return;
-            } catch (StatusRuntimeException failure) {
-                problems.add(FollowException.describe(failure));
-            }
-        }
-        throw new FollowException(
-                "the promotion is aborted, but the source may stay fenced until the follower"
-                        + " reaches it again: "
-                        + String.join("; ", problems));
     }
 
-    private List<String> planForced() {
-        requireLostSource();
-        List<String> warnings = new ArrayList<>();
+    private List<String> planForced(PromoteRequest request) {
+        List<String> warnings = rivalWarnings();
+        warnings.addAll(requireLostSource(request));
         try (ReadView view = replica.parts.state().open()) {
             String arrival =
                     new Stamps(view)
@@ -147,9 +201,9 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
                     "all writes after revision %d%s are lost".formatted(view.revision(), arrival));
             long seen = monitor.sourceRevision();
             warnings.add(
-                    seen == 0
-                            ? "this member has not reached the source since its start, so it may be"
-                                    + " any number of revisions behind"
+                    seen == 0 || replica.state().hasDiverged()
+                            ? "this member does not know the last revision of the source, so it"
+                                    + " may be any number of revisions behind"
                             : ("the follower is at least %d revisions behind, and may lack the"
                                             + " writes of the last %.0f s")
                                     .formatted(
@@ -165,9 +219,11 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         return warnings;
     }
 
-    private void force(long bump, Fence planned) {
+    private void force(PromoteRequest request) {
+        long bump = request.getRevisionBump();
+        var planned = new Fence(request.getFence());
         if (replica.state().isFollower()) {
-            requireLostSource();
+            requireLostSource(request);
         }
         long highest = Math.max(replica.revision(), monitor.sourceRevision());
         if (bump < 2 || bump > Long.MAX_VALUE / 2 - highest) {
@@ -183,20 +239,7 @@ record Promotion(Replica replica, SourceMonitor monitor, CallRouter router, Lead
         return state.phase() == Phase.FOLLOWING || state.phase() == Phase.PROMOTING;
     }
 
-    private void requireLostSource() {
-        for (URI endpoint : replica.settings.endpoints()) {
-            try (var source = replica.connect(endpoint)) {
-                source.header();
-            } catch (StatusRuntimeException failure) {
-                if (SourceMember.isTransient(failure)
-                        && !(failure.getCause() instanceof SSLException)) {
-                    continue;
-                }
-            }
-            throw new FollowException(
-                    "the source still runs at "
-                            + endpoint
-                            + "; stop it, or promote without --force");
-        }
+    private List<String> requireLostSource(PromoteRequest request) {
+        return new LostSourceCheck(replica, monitor, loop).run(request.getAllowTwoWriters());
     }
 }

@@ -1,25 +1,33 @@
 package io.leme.store.follow;
 
+import io.grpc.StatusRuntimeException;
 import io.leme.store.command.Command;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.Result;
+import io.leme.store.command.SourceNotes;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
+import io.leme.store.storage.StateFormat;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -44,6 +52,11 @@ final class Replica {
 
     private volatile Applied applied = new Applied(FollowState.NONE, 0);
 
+    /// Stands in for the replicated notes until the state has their format.
+    private final AtomicReference<SourceNotes> ownNotes = new AtomicReference<>(SourceNotes.NONE);
+
+    private volatile long attemptNanos;
+
     /// What views of this member show. The revision is kept current only while it is a follower.
     record Applied(FollowState state, long revision) {}
 
@@ -57,7 +70,11 @@ final class Replica {
     synchronized void refresh() {
         FollowState before = state();
         try (ReadView view = parts.state().open()) {
-            applied = new Applied(parts.state().follow().state(), view.revision());
+            FollowState after = parts.state().follow().state();
+            if (!after.fence().equals(before.fence())) {
+                attemptNanos = nanos();
+            }
+            applied = new Applied(after, view.revision());
         }
         Map<Long, Waits> due = hasEnded(before) ? awaited : awaited.headMap(revision(), true);
         due.values().forEach(Waits::signal);
@@ -134,6 +151,53 @@ final class Replica {
         }
     }
 
+    /// How long this member has known of the latest attempt at a promotion.
+    Duration attemptAge() {
+        return since(attemptNanos);
+    }
+
+    boolean stagesSnapshots() {
+        return parts.state().format() >= StateFormat.STAGED_SNAPSHOTS;
+    }
+
+    SourceNotes notes() {
+        return orOwn(parts.state().source().notes());
+    }
+
+    private SourceNotes orOwn(SourceNotes replicated) {
+        return replicated.equals(SourceNotes.NONE)
+                ? Objects.requireNonNull(ownNotes.get())
+                : replicated;
+    }
+
+    /// As [#update], for the notes.
+    void note(UnaryOperator<SourceNotes> change) {
+        while (stagesSnapshots()) {
+            SourceNotes from = parts.state().source().notes();
+            SourceNotes to = change.apply(orOwn(from));
+            try {
+                if (!to.equals(from)) {
+                    propose(new FollowChange.Note(from, to));
+                }
+                return;
+            } catch (StoreErrorException refused) {
+                if (refused.error() != StoreError.FOLLOW_CONFLICT
+                        || from.equals(parts.state().source().notes())) {
+                    throw refused;
+                }
+            }
+        }
+        ownNotes.updateAndGet(change);
+    }
+
+    /// Imports the staged snapshot if its import has begun, and otherwise discards it. Needs
+    /// neither the source nor room in the quota.
+    void unstage(long session) {
+        while (parts.state().source().parts() > 0) {
+            Waits.result(copy(session, new FollowChange.Unstage()));
+        }
+    }
+
     /// @throws StoreErrorException FOLLOW_CONFLICT unless the state is `from`
     void move(FollowState from, FollowState to) {
         propose(new FollowChange.Transition(from, to));
@@ -157,8 +221,7 @@ final class Replica {
     /// failure of the log. The threads of a session are interrupted at its end.
     private <T> CompletableFuture<T> uninterrupted(Supplier<CompletableFuture<T>> call) {
         return CompletableFuture.completedFuture(call)
-                .thenComposeAsync(
-                        Supplier::get, task -> parts.threads().virtual().newThread(task).start());
+                .thenComposeAsync(Supplier::get, this::startVirtual);
     }
 
     /// Whether another cluster has begun to take over from this one.
@@ -178,6 +241,29 @@ final class Replica {
 
     SourceMember connect(URI endpoint) {
         return new SourceMember(parts.network(), newWaits(), endpoint);
+    }
+
+    /// Asks all at once, each on a new connection. Leaves out those whose calls fail.
+    <T> List<T> askEach(List<URI> urls, Function<SourceMember, Optional<T>> question) {
+        List<CompletableFuture<Optional<T>>> answers =
+                urls.stream()
+                        .map(url ->
+                                CompletableFuture.supplyAsync(
+                                        () -> ask(url, question), this::startVirtual))
+                        .toList();
+        return answers.stream().flatMap(answer -> Waits.result(answer).stream()).toList();
+    }
+
+    private <T> Optional<T> ask(URI url, Function<SourceMember, Optional<T>> question) {
+        try (var source = connect(url)) {
+            return question.apply(source);
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    void startVirtual(Runnable task) {
+        parts.threads().virtual().newThread(task).start();
     }
 
     Waits newWaits() {

@@ -12,13 +12,17 @@ import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Table;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthUserListRequest;
+import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.StatusRequest;
 import io.leme.wire.rpc.StatusResponse;
 import java.net.URI;
 import java.nio.file.Files;
@@ -76,19 +80,21 @@ public final class SourceCheck {
         }
     }
 
-    /// Returns the id of the source, of which at least one member has to respond.
+    /// Returns the id of the source, of which at least one member has to be usable.
     static long requireOneCluster(
             StoreSettings store, FollowSettings follow, Function<URI, SourceMember> connect) {
         Set<Long> ids = new HashSet<>();
         List<String> problems = new ArrayList<>();
         for (URI endpoint : follow.endpoints()) {
             try (var source = connect.apply(endpoint)) {
-                ids.add(require(source, store).getClusterId());
+                // A member tells this also without a quorum.
+                ids.add(requireStatus(source).getHeader().getClusterId());
+                require(source, store);
             } catch (StatusRuntimeException failure) {
-                problems.add(endpoint + ": " + FollowException.describe(failure));
+                problems.add(endpoint + ": " + describe(failure));
             }
         }
-        if (ids.isEmpty()) {
+        if (problems.size() == follow.endpoints().size()) {
             throw new FollowException(
                     "cannot reach the source, check its URLs and the certificates: "
                             + String.join("; ", problems));
@@ -101,36 +107,54 @@ public final class SourceCheck {
 
     /// Returns the header of a linearizable read.
     static ResponseHeader require(SourceMember source, StoreSettings store) {
-        try {
-            // Only root may list users. The first call also pays for loading gRPC and for TLS.
-            source.call(
-                    AuthGrpc.getUserListMethod(),
-                    AuthUserListRequest.getDefaultInstance(),
-                    Replica.TIMEOUT);
-        } catch (StatusRuntimeException refused) {
-            if (SourceMember.isTransient(refused)) {
-                throw refused;
-            }
-            throw new FollowException(
-                    "the source refuses the credentials ("
-                            + FollowException.describe(refused)
-                            + "); --follow-user or --follow-cert has to name a user with the role"
-                            + " root");
-        }
-        StatusResponse status = source.status();
-        requireVersion(status.getVersion());
         // Single members with the default peer URL have equal ids, even on different machines.
-        if (status.getHeader().getClusterId() == store.cluster().clusterId()
+        if (requireStatus(source).getHeader().getClusterId() == store.cluster().clusterId()
                 && store.cluster().members().size() > 1) {
             throw new FollowException("the source has the id of this cluster: " + ITSELF);
         }
+        // Only root may list users.
+        source.read(AuthGrpc.getUserListMethod(), AuthUserListRequest.getDefaultInstance());
         return source.header();
     }
 
+    /// As [FollowException#describe], with advice about the flags.
+    static String describe(Exception failure) {
+        String text = FollowException.describe(failure);
+        if (failure instanceof StatusRuntimeException call
+                && (SourceMember.needsLogin(call)
+                        || SourceMember.is(
+                                call,
+                                StoreError.AUTH_FAILED,
+                                StoreError.PERMISSION_DENIED_ERROR,
+                                StoreError.USER_NOT_FOUND))) {
+            return "the source refuses the credentials ("
+                    + text
+                    + "); --follow-user or --follow-cert has to name a user with the role root";
+        }
+        return failure instanceof StoreErrorException refused
+                        && refused.error() == StoreError.REQUEST_TOO_LARGE
+                ? "a value of the source is too large; raise --max-request-bytes"
+                : text;
+    }
+
+    /// Has to come before any call that goes through the source's log.
+    static StatusResponse requireStatus(SourceMember source) {
+        // The first call also pays for loading gRPC and for TLS.
+        StatusResponse status =
+                source.call(
+                        MaintenanceGrpc.getStatusMethod(),
+                        StatusRequest.getDefaultInstance(),
+                        Replica.TIMEOUT);
+        requireVersion(status.getVersion());
+        return status;
+    }
+
+    /// Before 3.5.5, log entries that change nothing, such as those of a follower's polls, can keep
+    /// etcd from starting after a crash.
     static void requireVersion(String version) {
-        if (!version.matches("3\\.[5-7]\\..*")) {
+        if (!version.matches("3\\.[5-7]\\..*") || version.matches("3\\.5\\.[0-4](\\D.*)?")) {
             throw new FollowException(
-                    "the source is etcd " + version + ", but only 3.5 to 3.7 can be followed");
+                    "the source is etcd " + version + ", but only 3.5.5 to 3.7 can be followed");
         }
     }
 
@@ -138,6 +162,11 @@ public final class SourceCheck {
         if (own.isFollower() && source.getFence() == own.fence().id()) {
             throw new FollowException(ITSELF);
         }
+    }
+
+    static boolean isFollower(FollowStatus status) {
+        return status.getPhase() != FollowStatus.Phase.NONE
+                && status.getPhase() != FollowStatus.Phase.PROMOTED;
     }
 
     /// A cluster that never was a follower has to be empty, unless its successor has fenced it.

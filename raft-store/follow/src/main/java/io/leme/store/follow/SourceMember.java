@@ -18,8 +18,13 @@ import io.leme.wire.rpc.AlarmType;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthStatusRequest;
 import io.leme.wire.rpc.AuthStatusResponse;
+import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.MemberListRequest;
+import io.leme.wire.rpc.MemberListResponse;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.StatusRequest;
@@ -130,11 +135,10 @@ final class SourceMember implements AutoCloseable {
         return read(KVGrpc.getRangeMethod(), ONE_KEY).getHeader();
     }
 
+    /// Reads linearizably, because a grpc-proxy answers other reads from its cache.
     boolean isCompacted(long revision) {
         try {
-            read(
-                    KVGrpc.getRangeMethod(),
-                    ONE_KEY.toBuilder().setSerializable(true).setRevision(revision).build());
+            read(KVGrpc.getRangeMethod(), ONE_KEY.toBuilder().setRevision(revision).build());
             return false;
         } catch (StatusRuntimeException refused) {
             if (is(refused, StoreError.COMPACTED)) {
@@ -146,6 +150,24 @@ final class SourceMember implements AutoCloseable {
 
     StatusResponse status() {
         return read(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+    }
+
+    /// As this member knows them, also without a quorum.
+    MemberListResponse members() {
+        return read(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance());
+    }
+
+    /// Tries a write that can't have an effect, because no lease has the id 0.
+    boolean refusesWrites() {
+        try {
+            read(LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.getDefaultInstance());
+            return false;
+        } catch (StatusRuntimeException refused) {
+            if (isTransient(refused)) {
+                throw refused;
+            }
+            return is(refused, StoreError.CORRUPT);
+        }
     }
 
     AuthStatusResponse authStatus() {

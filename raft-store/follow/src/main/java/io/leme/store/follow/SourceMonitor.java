@@ -4,6 +4,9 @@ import io.grpc.StatusRuntimeException;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
+import io.leme.store.command.SourceNotes;
+import io.leme.store.command.SourceNotes.Rival;
+import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.wire.rpc.ResponseHeader;
 import java.net.URI;
@@ -27,6 +30,8 @@ final class SourceMonitor implements Runnable {
 
     private final Replica replica;
     private final Executor threads;
+    private final SourceIdentity identity;
+    private final RetryPause pause;
     private final AtomicReference<@Nullable SourceMember> healthy = new AtomicReference<>();
     private volatile long sourceRevision;
     private volatile boolean fencedByOther;
@@ -41,6 +46,10 @@ final class SourceMonitor implements Runnable {
     SourceMonitor(Replica replica, Executor threads) {
         this.replica = replica;
         this.threads = threads;
+        this.identity = new SourceIdentity(replica);
+        this.pause =
+                new RetryPause(
+                        replica.parts.ticker(), INTERVAL.dividedBy(4), INTERVAL.multipliedBy(2));
     }
 
     @Nullable SourceMember member() {
@@ -56,7 +65,7 @@ final class SourceMonitor implements Runnable {
 
     /// The source is stale then, so it counts as unreachable.
     boolean isFencedByOther() {
-        return fencedByOther;
+        return fencedByOther || replica.notes().rival() == Rival.FENCING;
     }
 
     long sourceRevision() {
@@ -78,7 +87,7 @@ final class SourceMonitor implements Runnable {
             if (replica.changes.until(this::isNeeded, Duration.ofHours(1))) {
                 FollowState before = replica.state();
                 replica.settings.endpoints().forEach(this::use);
-                replica.changes.until(() -> !replica.state().equals(before), INTERVAL.dividedBy(4));
+                replica.changes.until(() -> !replica.state().equals(before), pause.next());
             }
         }
     }
@@ -93,7 +102,8 @@ final class SourceMonitor implements Runnable {
         } catch (StatusRuntimeException | FollowException | StoreErrorException failure) {
             LOG.debug("{}: {}", endpoint, FollowException.describe(failure));
             if (failure instanceof StatusRuntimeException refused
-                    && !SourceMember.isTransient(refused)) {
+                    && !SourceMember.isTransient(refused)
+                    && !SourceMember.is(refused, StoreError.NOT_FOR_LEARNERS)) {
                 // Checking a wrong password is costly for the source.
                 replica.pause(Replica.TIMEOUT);
             }
@@ -107,24 +117,40 @@ final class SourceMonitor implements Runnable {
     private void watchOver(SourceMember source) {
         boolean used = false;
         try {
+            SourceCheck.requireStatus(source);
             while (isNeeded() && (!used || source.equals(member()))) {
                 beginMeasurement();
                 Replica.Applied before = replica.applied();
                 ResponseHeader header = source.header();
-                sourceRevision = header.getRevision();
-                checkFences(source);
-                if (!used && (fencedByOther || !before.state().isCurrentCopy())) {
+                if (!identity.hasClusterId(header)) {
+                    return;
+                }
+                boolean continues =
+                        before.state().isCurrentCopy()
+                                && CallRouter.continues(before, header)
+                                && (used || isSource(source));
+                if (continues || !before.state().isCurrentCopy()) {
+                    sourceRevision = header.getRevision();
+                }
+                checkFences(source, continues);
+                if (!used
+                        && (before.state().isCurrentCopy()
+                                ? continues && fencedByOther
+                                : !before.state().hasDiverged()
+                                        || replica.settings.endpoints().size() == 1)) {
                     // No other member would do better, and each login is costly for the source.
                     replica.changes.until(() -> !replica.state().equals(before.state()), INTERVAL);
                     continue;
                 }
-                if (fencedByOther || !CallRouter.continues(before, header)) {
+                if (fencedByOther || !continues) {
                     return;
                 }
                 if (!used) {
                     used = true;
                     healthy.set(source);
                     replica.changes.signal();
+                } else {
+                    pause.reset();
                 }
                 FollowState state = before.state();
                 measure(state);
@@ -136,6 +162,11 @@ final class SourceMonitor implements Runnable {
             healthy.set(null);
             close(source, used);
         }
+    }
+
+    private boolean isSource(SourceMember source) {
+        identity.requireNoSplit(source);
+        return identity.mayBeSource(source);
     }
 
     private void beginMeasurement() {
@@ -152,14 +183,27 @@ final class SourceMonitor implements Runnable {
     }
 
     /// The state here may be outdated, which is safe: an attempt that has ended never begins again.
-    private void checkFences(SourceMember source) {
+    ///
+    /// @param continues whether it has the history of the copy. No other can tell that a fence is
+    ///   gone.
+    private void checkFences(SourceMember source, boolean continues) {
+        SourceNotes before = replica.notes();
         List<Alarm> alarms = source.status().getErrorsCount() > 0 ? source.alarms() : List.of();
         FollowState state = replica.state();
-        fencedByOther = alarms.stream().anyMatch(state.fence()::isOfOtherFollower);
+
         if (state.isFollower()
                 && state.phase() != Phase.PROMOTING
                 && alarms.stream().anyMatch(state.fence()::covers)) {
             source.remove(state.fence());
+        }
+        if (state.isFollower() && alarms.stream().anyMatch(state.fence()::isOfOtherFollower)) {
+            fencedByOther = true;
+            replica.note(notes -> notes.withRival(Rival.FENCING));
+        } else if (continues) {
+            fencedByOther = false;
+            if (before.rival() == Rival.FENCING) {
+                replica.note(notes -> notes.equals(before) ? notes.withRival(Rival.GONE) : notes);
+            }
         }
     }
 

@@ -109,10 +109,12 @@ final class SourceSnapshot implements AutoCloseable {
         }
     }
 
-    /// Sends `content` through the log of a cluster that is importing. The users come first, so
-    /// that no key is ever without their protection.
-    void replicate(EtcdContent content, long session) throws IOException {
-        var pipeline = new Pipeline(session, content.compactRevision());
+    /// Sends `content` through the log. The users come first, so that no key is ever without their
+    /// protection.
+    ///
+    /// @param staged false for a cluster that is importing
+    void replicate(EtcdContent content, long session, boolean staged) throws IOException {
+        var pipeline = new Pipeline(session, content.compactRevision(), staged);
         if (replica.settings.mode() != FollowSettings.Mode.VIEW) {
             pipeline.send(new FollowChange.Users(AuthTable.encode(content.auth())));
         }
@@ -127,12 +129,15 @@ final class SourceSnapshot implements AutoCloseable {
     private final class Pipeline {
         private final long session;
         private final long compactRevision;
+        private final boolean staged;
         private final List<KeyVersion> rows = new ArrayList<>();
         private CompletableFuture<?> inFlight = CompletableFuture.completedFuture(true);
         private long bytes;
         private long totalBytes;
+        private long parts;
 
-        Pipeline(long session, long compactRevision) {
+        Pipeline(long session, long compactRevision, boolean staged) {
+            this.staged = staged;
             this.session = session;
             this.compactRevision = compactRevision;
         }
@@ -163,7 +168,9 @@ final class SourceSnapshot implements AutoCloseable {
 
         void send(FollowChange.Content content) {
             Waits.result(inFlight);
-            inFlight = replica.copy(session, content);
+            inFlight =
+                    replica.copy(
+                            session, staged ? new FollowChange.Stage(parts++, content) : content);
         }
     }
 

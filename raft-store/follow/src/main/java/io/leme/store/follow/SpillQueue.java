@@ -73,6 +73,12 @@ final class SpillQueue implements AutoCloseable {
         }
     }
 
+    synchronized void requireOpen() {
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
     boolean hasSpilled() {
         return writeOffset > 0;
     }

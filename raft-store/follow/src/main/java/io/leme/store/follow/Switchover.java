@@ -1,12 +1,9 @@
 package io.leme.store.follow;
 
-import io.grpc.StatusRuntimeException;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
-import io.leme.store.error.StoreError;
-import io.leme.wire.rpc.LeaseGrpc;
-import io.leme.wire.rpc.LeaseRevokeRequest;
+import io.leme.store.command.SourceNotes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The leader's part of a planned promotion, while writes wait: fences the source, copies what is
-/// left, and takes over. Every step may be repeated, also by a new leader. The model is in
+/// left, and takes over. Every step may be repeated, but only by the same leader. The model is in
 /// `switchover.pml`.
 record Switchover(Replica replica, SourceMember source, MetadataPoller metadata, Executor threads) {
     private static final Logger LOG = LoggerFactory.getLogger(Switchover.class);
@@ -38,17 +35,21 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
     }
 
     private FollowState fenceAndDrain(FollowState attempt) {
+        requireTimeLeft();
         LOG.info(
                 "fencing the source with a CORRUPT alarm for member {}",
                 Long.toUnsignedString(attempt.fence().id()));
         source.raise(attempt.fence());
         var comparison = new KeyComparison(replica, source);
-        var refusesWrites = CompletableFuture.supplyAsync(this::refusesWrites, threads);
+        var refusesWrites = CompletableFuture.supplyAsync(source::refusesWrites, threads);
         var users = CompletableFuture.supplyAsync(source::authStatus, threads);
         var status = CompletableFuture.supplyAsync(source::followStatus, threads);
         var size = CompletableFuture.supplyAsync(source::status, threads);
         // Of two followers that take over at once, at least one sees the other's fence.
         List<Alarm> alarms = source.alarms();
+        if (alarms.stream().anyMatch(attempt.fence()::isOfOtherFollower)) {
+            replica.note(notes -> notes.withRival(SourceNotes.Rival.FENCING));
+        }
         requireNoOtherAlarm(alarms, attempt.fence());
         if (!alarms.contains(attempt.fence().alarm()) || !Waits.result(refusesWrites)) {
             throw new FollowException("the fence does not stop the writes of the source");
@@ -73,6 +74,10 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
                                 replica.endsWithin(it, HASH_WAIT.minus(replica.since(hashedNanos))))
                         .map(it -> "the hashes are equal at revision " + Waits.result(it))
                         .orElse("the keys were compared for the plan, and each event since");
+        if (!source.refusesWrites() || source.header().getRevision() != last) {
+            throw new FollowException("the fence was removed during the promotion");
+        }
+        requireTimeLeft();
         return attempt.withSource(
                         attempt.source().withPromotions(Waits.result(status).getPromotions()))
                 .promoted(last, outcome);
@@ -92,16 +97,10 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
         }
     }
 
-    /// Tries a write that can't have an effect, because no lease has the id 0.
-    private boolean refusesWrites() {
-        try {
-            source.read(LeaseGrpc.getLeaseRevokeMethod(), LeaseRevokeRequest.getDefaultInstance());
-            return false;
-        } catch (StatusRuntimeException refused) {
-            if (SourceMember.isTransient(refused)) {
-                throw refused;
-            }
-            return SourceMember.is(refused, StoreError.CORRUPT);
+    /// For a process that was suspended, and wakes before its timer does.
+    private void requireTimeLeft() {
+        if (replica.attemptAge().compareTo(Promotion.TIMEOUT) > 0) {
+            throw new FollowException(Promotion.TIMED_OUT);
         }
     }
 }

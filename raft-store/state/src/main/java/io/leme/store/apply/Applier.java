@@ -401,6 +401,10 @@ public final class Applier
         return admission.follow();
     }
 
+    public SourceRow source() {
+        return admission.source();
+    }
+
     /// False while views show a part of a snapshot or of a revision that a follower copies.
     public boolean isComplete() {
         return published.isComplete();

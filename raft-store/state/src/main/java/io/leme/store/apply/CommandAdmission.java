@@ -25,12 +25,14 @@ final class CommandAdmission {
     private volatile List<Alarm> alarms = List.of();
     private volatile AuthState auth = AuthState.FRESH;
     private volatile FollowRow follow = FollowRow.NONE;
+    private volatile SourceRow source = SourceRow.NONE;
 
     /// Loads the stored alarms and users.
     void load(Reader rows) {
         alarms = AlarmTable.all(rows);
         auth = AuthTable.read(rows);
         follow = FollowRow.read(rows);
+        source = SourceRow.read(rows);
     }
 
     List<Alarm> alarms() {
@@ -43,6 +45,10 @@ final class CommandAdmission {
 
     FollowRow follow() {
         return follow;
+    }
+
+    SourceRow source() {
+        return source;
     }
 
     Optional<StoreError> refusal(Command command, Reader state) {
@@ -95,5 +101,10 @@ final class CommandAdmission {
     void store(FollowRow after, IndexedBatch rows) {
         rows.put(Table.META, FollowRow.KEY, after.toRow());
         follow = after;
+    }
+
+    void store(SourceRow after, IndexedBatch rows) {
+        rows.put(Table.META, SourceRow.KEY, after.toRow());
+        source = after;
     }
 }

@@ -13,6 +13,7 @@ import io.leme.store.command.FollowState.Phase;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Result;
+import io.leme.store.command.SourceNotes;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -41,8 +42,14 @@ record FollowExecutor(
                 require(from.equals(state) && StateFormat.of(rows) >= StateFormat.FOLLOWING);
                 move(from, to);
             }
+            case FollowChange.Note(SourceNotes from, SourceNotes to) -> {
+                SourceRow row = admission.source();
+                require(from.equals(row.notes()) && stagesSnapshots());
+                admission.store(new SourceRow(to, row.firstPart(), row.parts()), rows);
+            }
             case FollowChange.Copy(long session, FollowChange.Content content) -> {
-                require(state.isFollower() && session == state.session());
+                require(state.isFollower() || content instanceof FollowChange.Unstage);
+                require(session == state.session());
                 copy(content, state);
             }
         }
@@ -54,6 +61,7 @@ record FollowExecutor(
         boolean breaksHistory = to.generation() != from.generation();
         if (breaksHistory && to.phase() == Phase.IMPORTING) {
             require(from.isFollower() || (from.phase() == Phase.NONE && keys.revision() == 1));
+            require(mayDropKeys(from.phase()));
             TimelineRow.clear(rows);
             admission.store(new FollowRow(to, 0, true), rows);
             return;
@@ -75,6 +83,28 @@ record FollowExecutor(
         admission.store(new FollowRow(to, breaksHistory ? 0 : row.nextSub(), row.clearing()), rows);
     }
 
+    /// A whole copy gives way only to a whole snapshot, whose import is never begun anew.
+    private boolean mayDropKeys(Phase phase) {
+        return phase == Phase.NONE || phase == Phase.IMPORTING
+                ? admission.source().parts() == 0
+                : !stagesSnapshots() || admission.source().hasWholeSnapshot(rows);
+    }
+
+    private boolean stagesSnapshots() {
+        return StateFormat.of(rows) >= StateFormat.STAGED_SNAPSHOTS;
+    }
+
+    private void unstage(FollowState state) {
+        SourceRow row = admission.source();
+        require(row.parts() > 0);
+        if (state.phase() == Phase.IMPORTING) {
+            copy(row.part(0, rows), state);
+            admission.store(row.removeFirst(rows), rows);
+        } else {
+            admission.store(row.removeLast(rows), rows);
+        }
+    }
+
     private void copy(FollowChange.Content content, FollowState state) {
         boolean importing = state.phase() == Phase.IMPORTING;
         require(!admission.follow().clearing());
@@ -90,6 +120,11 @@ record FollowExecutor(
                 // Streams that were open before the import may have created watchers during it.
                 notifications.add(ApplyObserver::historyBroken);
             }
+            case FollowChange.Stage(long index, FollowChange.Content part) -> {
+                require(!importing && stagesSnapshots() && index == admission.source().parts());
+                admission.store(admission.source().append(part, rows), rows);
+            }
+            case FollowChange.Unstage _ -> unstage(state);
             case FollowChange.Events events -> {
                 require(!importing && !events.versions().isEmpty());
                 replay(events, state);

@@ -52,6 +52,7 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
         }
         TimelineRow.clear(rows);
         rows.delete(Table.META, FollowRow.KEY);
+        SourceRow.clear(rows);
         AlarmTable.all(rows).stream()
                 .filter(Fence::isFence)
                 .forEach(fence -> AlarmTable.put(rows, new SwitchAlarm(fence, false)));

@@ -25,8 +25,11 @@ public final class StateFormat {
     /// The cluster follows another one, or has done so. No other state gets this format.
     public static final int FOLLOWING = 5;
 
+    /// A follower keeps notes about its source, and stages a snapshot before it drops its copy.
+    public static final int STAGED_SNAPSHOTS = 6;
+
     /// The highest format that this release knows.
-    public static final int LATEST = FOLLOWING;
+    public static final int LATEST = STAGED_SNAPSHOTS;
 
     private static final Bytes KEY = Bytes.utf8("format");
 

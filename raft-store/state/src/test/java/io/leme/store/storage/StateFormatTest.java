@@ -43,11 +43,11 @@ class StateFormatTest {
     @Test
     void aStateOfALaterVersionIsRefused() {
         Batch batch = state.newBatch();
-        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {6}));
+        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {7}));
         state.write(batch);
 
         assertThatExceptionOfType(UnknownFormatException.class)
                 .isThrownBy(() -> StateFormat.checkAndWrite(state))
-                .withMessageContaining("format 6");
+                .withMessageContaining("format 7");
     }
 }

@@ -78,6 +78,7 @@ final class CommandReader {
             case Tags.SET_TIME_BACK -> new SetTimeBack(input.fixed64());
             case Tags.FOLLOW_TRANSITION -> FollowCodec.transition(input);
             case Tags.FOLLOW_COPY -> FollowCodec.copy(input);
+            case Tags.FOLLOW_NOTE -> FollowCodec.note(input);
             default -> auth(tag);
         };
     }

@@ -15,6 +15,8 @@ import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.KeyVersion;
+import io.leme.store.command.SourceNotes;
+import io.leme.store.command.SourceNotes.Rival;
 import io.leme.store.command.VersionedKeyValue;
 import java.util.List;
 
@@ -26,10 +28,14 @@ public final class FollowCodec {
     private static final int LEASES = 4;
     private static final int USERS = 5;
     private static final int COMPACTION = 6;
+    private static final int STAGE = 7;
+    private static final int UNSTAGE = 8;
 
     /// A phase is encoded as its index in this list.
     private static final List<Phase> PHASES =
             List.of(Phase.NONE, Phase.IMPORTING, Phase.FOLLOWING, Phase.PROMOTING, Phase.PROMOTED);
+
+    private static final List<Rival> RIVALS = List.of(Rival.NONE, Rival.FENCING, Rival.GONE);
 
     private FollowCodec() {}
 
@@ -39,6 +45,11 @@ public final class FollowCodec {
                 output.octet(Tags.FOLLOW_TRANSITION);
                 writeState(from, output);
                 writeState(to, output);
+            }
+            case FollowChange.Note(SourceNotes from, SourceNotes to) -> {
+                output.octet(Tags.FOLLOW_NOTE);
+                writeNotes(from, output);
+                writeNotes(to, output);
             }
             case FollowChange.Copy(long session, Content content) -> {
                 output.octet(Tags.FOLLOW_COPY);
@@ -54,6 +65,39 @@ public final class FollowCodec {
 
     static FollowChange copy(ByteInput input) {
         return new FollowChange.Copy(input.fixed64(), content(input));
+    }
+
+    static FollowChange note(ByteInput input) {
+        return new FollowChange.Note(notes(input), notes(input));
+    }
+
+    public static void writeNotes(SourceNotes notes, ByteOutput output) {
+        SourceNotes.Sighting sighting = notes.sighting();
+        output.fixed64(sighting.clusterId());
+        output.texts(sighting.memberUrls());
+        output.varint(sighting.raftTerm());
+        output.varint(sighting.raftIndex());
+        output.varint(sighting.revision());
+        output.flag(notes.otherHistory());
+        output.octet(RIVALS.indexOf(notes.rival()));
+        output.fixed64(notes.removedFence().id());
+    }
+
+    public static SourceNotes notes(ByteInput input) {
+        var sighting =
+                new SourceNotes.Sighting(
+                        input.fixed64(),
+                        input.texts(),
+                        input.varint(),
+                        input.varint(),
+                        input.varint());
+        boolean otherHistory = input.flag();
+        int rival = input.octet();
+        if (rival >= RIVALS.size()) {
+            throw Tags.unknown("rival", rival);
+        }
+        return new SourceNotes(
+                sighting, otherHistory, RIVALS.get(rival), new Fence(input.fixed64()));
     }
 
     public static void writeState(FollowState state, ByteOutput output) {
@@ -85,7 +129,7 @@ public final class FollowCodec {
                 input.text());
     }
 
-    private static void writeContent(Content content, ByteOutput output) {
+    public static void writeContent(Content content, ByteOutput output) {
         switch (content) {
             case SnapshotRows rows -> {
                 output.octet(SNAPSHOT_ROWS);
@@ -121,10 +165,16 @@ public final class FollowCodec {
                 output.octet(COMPACTION);
                 output.varint(compaction.revision());
             }
+            case FollowChange.Stage stage -> {
+                output.octet(STAGE);
+                output.varint(stage.index());
+                writeContent(stage.part(), output);
+            }
+            case FollowChange.Unstage _ -> output.octet(UNSTAGE);
         }
     }
 
-    private static Content content(ByteInput input) {
+    public static Content content(ByteInput input) {
         int tag = input.octet();
         return switch (tag) {
             case SNAPSHOT_ROWS ->
@@ -137,6 +187,8 @@ public final class FollowCodec {
                             input.list(input::fixed64));
             case USERS -> new Users(input.sized());
             case COMPACTION -> new Compaction(input.varint());
+            case STAGE -> new FollowChange.Stage(input.varint(), content(input));
+            case UNSTAGE -> new FollowChange.Unstage();
             default -> throw Tags.unknown("content", tag);
         };
     }

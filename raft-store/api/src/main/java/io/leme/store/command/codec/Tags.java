@@ -42,6 +42,7 @@ final class Tags {
     static final int SET_TIME_BACK = 30;
     static final int FOLLOW_TRANSITION = 31;
     static final int FOLLOW_COPY = 32;
+    static final int FOLLOW_NOTE = 33;
 
     static final int PREV_KV = 1;
     static final int IGNORE_VALUE = 2;

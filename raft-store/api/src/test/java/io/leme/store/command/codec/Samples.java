@@ -26,6 +26,7 @@ import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
+import io.leme.store.command.SourceNotes;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
@@ -108,6 +109,16 @@ public final class Samples {
                 copy(new FollowChange.Leases(List.of(new GrantLease(-2, 300)), List.of(7L, -7L))));
         samples.put("follow-users", copy(new FollowChange.Users(text("$2a$10$hash"))));
         samples.put("follow-compaction", copy(new FollowChange.Compaction(300)));
+        samples.put(
+                "follow-stage",
+                copy(new FollowChange.Stage(300, new FollowChange.SnapshotEnd(9, 8, 7))));
+        samples.put("follow-unstage", copy(new FollowChange.Unstage()));
+        var sighting = new SourceNotes.Sighting(-3, List.of("http://a:1"), 2, 300, 200);
+        samples.put(
+                "follow-note",
+                new FollowChange.Note(
+                        SourceNotes.NONE.withRival(SourceNotes.Rival.FENCING),
+                        new SourceNotes(sighting, true, SourceNotes.Rival.GONE, new Fence(-9))));
     }
 
     private static Command copy(FollowChange.Content content) {

@@ -52,6 +52,14 @@ public final class EtcdContent {
                 revisionIn(meta.get(EtcdDatabase.FINISHED_COMPACTION)));
     }
 
+    /// Whether there are rows that a compaction has yet to remove.
+    public boolean isCompacting() throws IOException {
+        return compactRevision()
+                > revisionIn(
+                        EtcdDatabase.rows(root, EtcdDatabase.META)
+                                .get(EtcdDatabase.FINISHED_COMPACTION));
+    }
+
     private static long revisionIn(@Nullable Bytes row) throws IOException {
         return row == null ? StatePosition.FRESH.compactRevision() : RevisionKey.of(row).main();
     }

@@ -102,6 +102,7 @@ final class LoggedRequests {
                     case FollowChange.Copy(_, FollowChange.Events events)
                             when !events.versions().isEmpty() ->
                             "Events up to revision " + events.versions().getLast().revision();
+                    case FollowChange.Note _ -> "Note";
                     case FollowChange.Copy copy -> copy.content().getClass().getSimpleName();
                 };
         return new Own("follow", "step: \"" + step + '"', "{\"step\":\"" + step + "\"}");

@@ -88,6 +88,8 @@ public final class SnapshotCommands {
     private static int promote(CommandLine line) throws IOException {
         line.exclude("--abort", "--force", "--dry-run");
         line.need("--force", "--bump-revision");
+        line.need("--force", "--allow-two-writers");
+        line.exclude("--accept-source", "--abort", "--force");
         long bump = line.longNumber("--bump-revision");
         if (bump < 2) {
             line.problem("--bump-revision", "is less than 2");
@@ -100,9 +102,20 @@ public final class SnapshotCommands {
                 return 0;
             }
             boolean dryRun = line.isOn("--dry-run");
+            if (line.isOn("--accept-source")) {
+                boolean accepted =
+                        command.acceptSource(() ->
+                                !dryRun
+                                        && client.isConfirmed(
+                                                "Drop the copy",
+                                                "nothing was changed",
+                                                "drops the copy"));
+                return accepted || dryRun ? 0 : 1;
+            }
             boolean promoted =
                     command.promote(
                             line.isOn("--force") ? bump : 0,
+                            line.isOn("--allow-two-writers"),
                             () ->
                                     !dryRun
                                             && client.isConfirmed(

@@ -4,6 +4,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.Status;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.conformance.process.Answer;
 import io.leme.wire.follow.FollowGrpc;
@@ -26,9 +27,11 @@ import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.StatusResponse;
 import io.leme.wire.rpc.TxnRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,7 +83,7 @@ class FollowingTest extends TwoSites {
     }
 
     @Test
-    void aRestoredSourceThatHasPassedTheFollowerIsCopiedAgain() throws Exception {
+    void aRestoredSourceThatHasPassedTheFollowerIsCopiedOnlyOnCommand() throws Exception {
         source.put("past", "old");
         source.put("same", "0");
         try (var other = new Site(folder.resolve("other"), System.getProperty(Site.ETCD, ""))) {
@@ -94,7 +97,12 @@ class FollowingTest extends TwoSites {
         follow();
         var watch = follower.watch();
 
+        var copy = follower.keys();
+        assertThatThrownBy(follower::acceptSource).hasMessageContaining("has not diverged");
         source.start("--data-dir=" + folder.resolve("other"));
+        eventually(() -> follower.status().getDiverged());
+        assertThat(follower.copy()).isEqualTo(copy);
+        follower.acceptSource();
 
         awaitEqualKeys();
         eventually(() -> watch.received().getLast().getCompactRevision() > 0);
@@ -102,13 +110,13 @@ class FollowingTest extends TwoSites {
     }
 
     @Test
-    void anEmptySourceDoesNotReplaceTheCopy() throws Exception {
+    void theFlagAcceptsAnySourceButAnEmptyOne() throws Exception {
         IntStream.range(0, 5).forEach(i -> source.put("old", "" + i));
-        follow();
+        follow("--follow-accept-any-source");
 
         source.start("--data-dir=" + folder.resolve("empty"));
 
-        eventually(() -> follower.status().getProblem().contains("the source is empty"));
+        eventually(() -> follower.status().getDiverged());
         assertThat(follower.range(0, true).orFail().getCount()).isOne();
         assertThat(follower.range(0, false).says("cannot reach its source")).isTrue();
 
@@ -145,7 +153,7 @@ class FollowingTest extends TwoSites {
     }
 
     @Test
-    void aDamagedValueRaisesAnAlarmAndDisarmingItTakesANewSnapshot() throws Exception {
+    void aDamagedValueRaisesAnAlarmAndDisarmingItKeepsTheCopy() throws Exception {
         try (var proxy = new SourceProxy(source)) {
             follow(proxy.flag(), "--follow-check-interval=100ms");
             proxy.responses.put("Watch", FollowingTest::damaged);
@@ -158,6 +166,8 @@ class FollowingTest extends TwoSites {
             follower.alarm(
                     AlarmRequest.AlarmAction.DEACTIVATE,
                     follower.alarms().getFirst().getMemberID());
+            follower.awaitProblem("the source has another revision");
+            follower.acceptSource();
             awaitEqualKeys();
         }
     }
@@ -270,6 +280,34 @@ class FollowingTest extends TwoSites {
         logIn(follower, "app", "new");
     }
 
+    @Test
+    void etcd35IsRefusedBefore355AndThenPromotedWithAWarningAboutItsUsers() throws Exception {
+        try (var proxy = new SourceProxy(source)) {
+            List<String> calls = new CopyOnWriteArrayList<>();
+            proxy.admission =
+                    method -> {
+                        calls.add(method);
+                        return Status.OK;
+                    };
+            proxy.merge("Status", StatusResponse.newBuilder().setVersion("3.5.4").build());
+            assertThatThrownBy(() -> follow(proxy.flag())).hasMessageContaining("only 3.5.5 to");
+            assertThat(calls).containsOnly("Status");
+
+            enableAuthentication();
+            proxy.merge("Status", StatusResponse.newBuilder().setVersion("3.5.21").build());
+            follow(proxy.flag(), "--follow-user=root:secret");
+            logIn(follower, "root", "secret");
+
+            assertThat(
+                            follower.call(
+                                            FollowGrpc.getPromoteMethod(),
+                                            PromoteRequest.getDefaultInstance())
+                                    .orFail()
+                                    .getWarningsList())
+                    .anyMatch(warning -> warning.contains("turn off authentication"));
+        }
+    }
+
     /// The user `app` may only use the key `mine`.
     private void enableAuthentication() {
         addUser("root");
@@ -328,6 +366,11 @@ class FollowingTest extends TwoSites {
                                             PromoteRequest.getDefaultInstance())
                                     .isGiven())
                     .isTrue();
+
+            // As from an etcd that has also hashed compacted rows.
+            proxy.merge("HashKV", HashKVResponse.newBuilder().setHash(1).build());
+            follower.call(FollowGrpc.getPromoteMethod(), PromoteRequest.getDefaultInstance())
+                    .orFail();
 
             proxy.responses.put("Range", FollowingTest::damaged);
             assertThatThrownBy(() -> follower.promote(0))

@@ -1,5 +1,6 @@
 package io.leme.store.conformance.follow;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -86,6 +87,15 @@ final class Site implements AutoCloseable {
 
     /// Starts or restarts it. A follower has a copy when this returns.
     Site start(String... more) throws Exception {
+        launch(more);
+        if (server != null) {
+            CompletableFuture.allOf(server.ready(), server.copied()).get(2, TimeUnit.MINUTES);
+        }
+        return this;
+    }
+
+    /// Does not wait for a Leme to be ready.
+    Site launch(String... more) throws Exception {
         close();
         List<String> flags =
                 new ArrayList<>(
@@ -107,7 +117,6 @@ final class Site implements AutoCloseable {
             server =
                     StoreServer.start(
                             request.settings(), (reason, cause) -> halts.add(reason + cause));
-            CompletableFuture.allOf(server.ready(), server.copied()).get(2, TimeUnit.MINUTES);
         } else {
             flags.addAll(0, List.of(program, "--heartbeat-interval=20", "--election-timeout=200"));
             etcd = new ProcessBuilder(flags).redirectError(ProcessBuilder.Redirect.DISCARD).start();
@@ -224,6 +233,21 @@ final class Site implements AutoCloseable {
             assertThat(command.promote(revisionBump, () -> true)).isTrue();
         }
         return output.toString(UTF_8);
+    }
+
+    void acceptSource() throws IOException {
+        try (var command = command(OutputStream.nullOutputStream())) {
+            assertThat(command.acceptSource(() -> true)).isTrue();
+        }
+    }
+
+    void awaitProblem(String text) {
+        assertEventually(() -> assertThat(status().getProblem()).contains(text));
+    }
+
+    /// Read serializably.
+    List<KeyValue> copy() {
+        return range(0, true).orFail().getKvsList();
     }
 
     void abort() throws IOException {

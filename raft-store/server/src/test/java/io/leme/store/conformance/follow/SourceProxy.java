@@ -1,14 +1,21 @@
 package io.leme.store.conformance.follow;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
 import io.grpc.HandlerRegistry;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.ByteArrayInputStream;
@@ -19,12 +26,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /// Passes gRPC calls on to a source, and lets a test delay or change its responses.
 final class SourceProxy extends HandlerRegistry implements AutoCloseable {
     /// By the short name of the method. They may block.
     final Map<String, UnaryOperator<byte[]>> responses = new ConcurrentHashMap<>();
+
+    /// By the short name of the method. Calls that get no OK are not passed on.
+    volatile Function<String, Status> admission = _ -> Status.OK;
 
     private final ManagedChannel channel;
     private final Server server;
@@ -44,6 +55,14 @@ final class SourceProxy extends HandlerRegistry implements AutoCloseable {
                         .start();
     }
 
+    /// Overwrites the fields of each response that are set in `fields`.
+    void merge(String method, MessageLite fields) {
+        responses.put(
+                method,
+                response ->
+                        ByteString.copyFrom(response).concat(fields.toByteString()).toByteArray());
+    }
+
     String flag() {
         return "--follow=127.0.0.1:" + server.getPort();
     }
@@ -55,12 +74,27 @@ final class SourceProxy extends HandlerRegistry implements AutoCloseable {
                         .setFullMethodName(name)
                         .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
                         .build();
+        Status admitted = admission.apply(method.getBareMethodName());
+        if (!admitted.isOk()) {
+            return ServerMethodDefinition.create(
+                    method,
+                    (call, _) -> {
+                        call.close(admitted, new Metadata());
+                        return new ServerCall.Listener<>() {};
+                    });
+        }
         return ServerMethodDefinition.create(
                 method,
-                ServerCalls.asyncBidiStreamingCall(caller ->
-                        ClientCalls.asyncBidiStreamingCall(
-                                channel.newCall(method, CallOptions.DEFAULT),
-                                changing(method.getBareMethodName(), caller))));
+                (call, headers) -> {
+                    var withToken =
+                            ClientInterceptors.intercept(
+                                    channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+                    return ServerCalls.<byte[], byte[]>asyncBidiStreamingCall(caller ->
+                                    ClientCalls.asyncBidiStreamingCall(
+                                            withToken.newCall(method, CallOptions.DEFAULT),
+                                            changing(method.getBareMethodName(), caller)))
+                            .startCall(call, headers);
+                });
     }
 
     private StreamObserver<byte[]> changing(String method, StreamObserver<byte[]> caller) {

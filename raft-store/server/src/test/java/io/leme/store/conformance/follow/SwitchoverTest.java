@@ -69,7 +69,7 @@ class SwitchoverTest extends TwoSites {
     }
 
     @Test
-    void anInterruptedPromotionIsAbortedOrEndsAfterARestart() throws Exception {
+    void anInterruptedPromotionIsAbortedByACommandOrARestart() throws Exception {
         try (var proxy = new SourceProxy(source)) {
             follow(proxy.flag(), FORWARD);
             var held = fenceAndStall(proxy);
@@ -87,7 +87,8 @@ class SwitchoverTest extends TwoSites {
             follower.close();
             held.complete(true);
             follow(proxy.flag(), FORWARD);
-            eventually(() -> follower.status().getPhase() == Phase.PROMOTED);
+            eventually(() -> source.alarms().isEmpty());
+            assertThat(follower.status().getPhase()).isEqualTo(Phase.FOLLOWING);
             assertThat(follower.keys()).hasSize(3).isEqualTo(source.keys());
         }
     }
@@ -113,7 +114,7 @@ class SwitchoverTest extends TwoSites {
     }
 
     @Test
-    void onlyOneOfTwoFollowersTakesOver() throws Exception {
+    void onlyOneOfTwoFollowersTakesOverAndALostFenceIsReported() throws Exception {
         follow();
         try (var rival = new Site(folder.resolve("rival"), "").start("--follow=" + source.url);
                 var command = follower.command(OutputStream.nullOutputStream())) {
@@ -127,6 +128,18 @@ class SwitchoverTest extends TwoSites {
                     .extracting(AlarmMember::getMemberID)
                     .containsExactly(rival.status().getFence());
             assertThat(follower.tryPut("a", "", 0).says("read-only follower")).isTrue();
+
+            assertThat(rival.promote(0)).doesNotContain("Warning");
+            source.close();
+            follow();
+            assertThatThrownBy(() -> follower.promote(1000))
+                    .hasMessageContaining("another follower");
+            try (var forced = follower.command(OutputStream.nullOutputStream())) {
+                assertThat(forced.promote(1000, true, () -> true)).isTrue();
+            }
+
+            source.start().alarm(AlarmRequest.AlarmAction.DEACTIVATE, rival.status().getFence());
+            assertThat(rival.promote(0)).contains("Warning: two clusters take writes");
         }
     }
 
