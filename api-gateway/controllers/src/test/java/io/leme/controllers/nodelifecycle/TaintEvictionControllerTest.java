@@ -125,9 +125,7 @@ class TaintEvictionControllerTest extends NodeLifecycleFixture {
 
     @Test
     void aTaintThatIsNotToleratedEndsTheWait() {
-        createPod(
-                "p",
-                "nodeName: a, tolerations: [{key: broken, effect: NoExecute, tolerationSeconds: 9}]");
+        createPod("p", TOLERATING.replace("operator: Exists", "key: broken").formatted(9));
         setTaints("a", TAINT);
         setTaints("a", TAINT + ", {key: other, effect: NoExecute}");
         assertThat(evicted()).containsExactly("p");
