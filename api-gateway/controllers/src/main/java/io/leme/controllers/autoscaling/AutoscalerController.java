@@ -7,9 +7,9 @@ import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,23 +102,21 @@ public final class AutoscalerController extends ObjectController {
                                         : new AutoscalerState(autoscaler));
         evaluate(autoscaler, state);
         state.nextChange().ifPresent(at -> controller.enqueueAt(key, at));
-        controller.enqueueAfterWallTime(key, state.untilInterval(context.wallTime()));
+        controller.enqueueAfterWallTime(key, state.untilInterval(context.unscaledMonotonic()));
     }
 
     private void evaluate(KubeObject autoscaler, AutoscalerState state) {
-        Instant now = context.now();
 
-        ZeroScaling zero = ZeroScaling.of(context.gateway().features());
-        var evaluation = new AutoscalerEvaluation(client, events, autoscaler, metrics, zero, now);
+        var evaluation = new AutoscalerEvaluation(client, events, autoscaler, metrics, context);
         Optional<ScaleTarget> target = evaluation.readTarget();
         Optional<LabelSelector> selector = target.flatMap(ScaleTarget::selector);
         // Before the pods are read, so that no change of them is missed.
         state.follow(selector);
         List<KubeObject> selected =
                 selector.map(each -> pods.select(autoscaler.namespace(), each)).orElse(List.of());
-        Optional<Instant> nextChange = Optional.empty();
+        Optional<MonotonicTime> nextChange = Optional.empty();
         if (target.isPresent()) {
-            if (!state.isDue(autoscaler, now, context.wallTime())
+            if (!state.isDue(autoscaler, context.monotonic(), context.unscaledMonotonic())
                     && canWait(target.get(), selected, autoscaler)) {
                 return;
             }
@@ -130,7 +128,7 @@ public final class AutoscalerController extends ObjectController {
                             state.history(target.get()));
         }
         evaluation.writeStatus();
-        state.evaluated(autoscaler, context.wallTime(), nextChange);
+        state.evaluated(autoscaler, context.unscaledMonotonic(), nextChange);
     }
 
     /// Whether the evaluation waits until the target has settled. It does not if the target is
@@ -141,7 +139,7 @@ public final class AutoscalerController extends ObjectController {
     }
 
     private List<NamespacedName> autoscalersOf(String namespace, List<KubeObject> selected) {
-        return objects.in(namespace).stream()
+        return Informer.ignoringUnreadable(() -> objects.in(namespace)).stream()
                 .filter(other -> selected.stream().anyMatch(pod -> selects(other, pod)))
                 .map(KubeObject::key)
                 .sorted()

@@ -1,8 +1,10 @@
 package io.leme.controllers.autoscaling;
 
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -18,7 +20,8 @@ final class AutoscalerEvaluation {
     private final ApiClient client;
     private final EventRecorder events;
     private final KubeObject autoscaler;
-    private final Instant now;
+    private final Instant timeOfDay;
+    private final MonotonicTime now;
     private final AutoscalerStatus status;
     private final MetricSource values;
     private final ZeroScaling zero;
@@ -29,15 +32,15 @@ final class AutoscalerEvaluation {
             EventRecorder events,
             KubeObject autoscaler,
             MetricSource values,
-            ZeroScaling zero,
-            Instant now) {
+            ControllerContext context) {
         this.values = values;
-        this.zero = zero;
+        this.zero = ZeroScaling.of(context.gateway().features());
         this.client = client;
         this.events = events;
         this.autoscaler = autoscaler;
-        this.now = now;
-        this.status = new AutoscalerStatus(autoscaler, now);
+        this.timeOfDay = context.now();
+        this.now = context.monotonic();
+        this.status = new AutoscalerStatus(autoscaler, timeOfDay);
     }
 
     /// Empty after a failure, which is reported.
@@ -62,7 +65,7 @@ final class AutoscalerEvaluation {
 
     /// @param autoscalers all that select one of the pods
     /// @return when a window or a policy period ends, if the size is not the recommended one
-    Optional<Instant> scale(
+    Optional<MonotonicTime> scale(
             ScaleTarget target,
             List<KubeObject> pods,
             List<NamespacedName> autoscalers,
@@ -112,7 +115,7 @@ final class AutoscalerEvaluation {
     }
 
     /// Scales towards the recommendation as far as the behavior allows now.
-    private Optional<Instant> approach(
+    private Optional<MonotonicTime> approach(
             ScaleDecision recommendation,
             ScaleTarget target,
             ScalingBehavior behavior,
@@ -199,7 +202,8 @@ final class AutoscalerEvaluation {
                 new TargetUsage(() ->
                         values.usage(autoscaler.namespace(), target.selector().orElseThrow()));
         var metrics =
-                new MetricProposals(usage, values, client, autoscaler, pods, target, behavior, now);
+                new MetricProposals(
+                        usage, values, client, autoscaler, pods, target, behavior, timeOfDay);
         List<MetricOutcome> outcomes =
                 autoscaler.spec().path("metrics").valueStream().map(metrics::of).toList();
         status.metrics(outcomes);

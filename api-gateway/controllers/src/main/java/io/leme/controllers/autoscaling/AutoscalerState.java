@@ -3,9 +3,9 @@ package io.leme.controllers.autoscaling;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.selector.LabelSelector;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: any may call [#selects]; the rest belongs to the sync of the autoscaler.
 final class AutoscalerState {
-    /// Wall time, because metrics of real pods change in wall time.
+    /// Unscaled, because the metrics of real pods change in real time.
     private static final Duration INTERVAL = Duration.ofSeconds(15);
 
     private final String uid;
@@ -21,8 +21,8 @@ final class AutoscalerState {
     private volatile Optional<LabelSelector> selector = Optional.empty();
     private @Nullable ScalingHistory history;
     private JsonNode evaluatedSpec = MissingNode.getInstance();
-    private Instant intervalEnd = Instant.EPOCH;
-    private Optional<Instant> nextChange = Optional.empty();
+    private MonotonicTime intervalEnd = MonotonicTime.LONG_AGO;
+    private Optional<MonotonicTime> nextChange = Optional.empty();
 
     AutoscalerState(KubeObject autoscaler) {
         this.uid = autoscaler.uid();
@@ -51,24 +51,25 @@ final class AutoscalerState {
     }
 
     /// Whether an evaluation must take place whatever the state of the pods.
-    boolean isDue(KubeObject autoscaler, Instant now, Instant wallTime) {
+    boolean isDue(KubeObject autoscaler, MonotonicTime now, MonotonicTime unscaled) {
         return !evaluatedSpec.equals(autoscaler.spec())
-                || !intervalEnd.isAfter(wallTime)
+                || !intervalEnd.isAfter(unscaled)
                 || nextChange.filter(at -> !at.isAfter(now)).isPresent();
     }
 
-    void evaluated(KubeObject autoscaler, Instant wallTime, Optional<Instant> changeAt) {
+    void evaluated(
+            KubeObject autoscaler, MonotonicTime unscaled, Optional<MonotonicTime> changeAt) {
         evaluatedSpec = autoscaler.spec();
-        intervalEnd = wallTime.plus(INTERVAL);
+        intervalEnd = unscaled.plus(INTERVAL);
         nextChange = changeAt;
     }
 
-    Duration untilInterval(Instant wallTime) {
-        return Duration.between(wallTime, intervalEnd);
+    Duration untilInterval(MonotonicTime unscaled) {
+        return unscaled.until(intervalEnd);
     }
 
-    /// The cluster time at which the same metrics may lead to another size.
-    Optional<Instant> nextChange() {
+    /// The time at which the same metrics may lead to another size.
+    Optional<MonotonicTime> nextChange() {
         return nextChange;
     }
 }

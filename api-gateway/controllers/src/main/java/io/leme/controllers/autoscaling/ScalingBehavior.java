@@ -1,7 +1,7 @@
 package io.leme.controllers.autoscaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Instant;
+import io.leme.machinery.clock.MonotonicTime;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,14 +39,14 @@ record ScalingBehavior(
 
     /// Applies the stabilization windows: scales up at most to the lowest recent recommendation,
     /// and down at most to the highest. Without a `behavior`, the highest always counts.
-    int stabilize(int current, ScalingHistory history, Instant now) {
+    int stabilize(int current, ScalingHistory history, MonotonicTime now) {
         int highest = history.recommendations(down.window(), now).max().orElseThrow();
         int lowest = history.recommendations(up.window(), now).min().orElseThrow();
         return explicit ? Math.clamp(current, lowest, highest) : highest;
     }
 
     /// @param current within the bounds
-    Limited limit(int current, int wanted, ScalingHistory history, Instant now) {
+    Limited limit(int current, int wanted, ScalingHistory history, MonotonicTime now) {
         long ceiling =
                 explicit
                         ? current + up.allowedStep(current, history, now)
@@ -66,7 +66,7 @@ record ScalingBehavior(
     }
 
     /// The next end of a window or a policy period.
-    Optional<Instant> nextChange(ScalingHistory history, Instant now) {
+    Optional<MonotonicTime> nextChange(ScalingHistory history, MonotonicTime now) {
         return Stream.concat(up.changes(history, now), down.changes(history, now))
                 .min(Comparator.naturalOrder());
     }

@@ -1,7 +1,7 @@
 package io.leme.controllers.autoscaling;
 
+import io.leme.machinery.clock.MonotonicTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.OptionalInt;
@@ -28,53 +28,53 @@ final class ScalingHistory {
 
     private OptionalInt recommendation;
 
-    private record Entry(int replicas, Instant at) {}
+    private record Entry(int replicas, MonotonicTime at) {}
 
     ScalingHistory(int replicas) {
         this.recommendation = OptionalInt.of(replicas);
     }
 
-    void recommend(int replicas, Instant now) {
+    void recommend(int replicas, MonotonicTime now) {
         replace(OptionalInt.of(replicas), now);
     }
 
     /// Ends the present recommendation without a new one.
-    void withdraw(Instant now) {
+    void withdraw(MonotonicTime now) {
         replace(OptionalInt.empty(), now);
     }
 
-    private void replace(OptionalInt next, Instant now) {
+    private void replace(OptionalInt next, MonotonicTime now) {
         if (!next.equals(recommendation)) {
             recommendation.ifPresent(replicas -> append(replaced, new Entry(replicas, now)));
             recommendation = next;
         }
     }
 
-    void rescaled(int change, Instant now) {
+    void rescaled(int change, MonotonicTime now) {
         append(rescalings, new Entry(change, now));
     }
 
     /// The recommendations that held at some time in the window, with the present one.
-    IntStream recommendations(Duration window, Instant now) {
+    IntStream recommendations(Duration window, MonotonicTime now) {
         return IntStream.concat(
                 recommendation.stream(), within(replaced, window, now).mapToInt(Entry::replicas));
     }
 
-    int netChange(Duration period, Instant now) {
+    int netChange(Duration period, MonotonicTime now) {
         return within(rescalings, period, now).mapToInt(Entry::replicas).sum();
     }
 
     /// When the recommendations in the window leave it.
-    Stream<Instant> windowEnds(Duration window, Instant now) {
+    Stream<MonotonicTime> windowEnds(Duration window, MonotonicTime now) {
         return within(replaced, window, now).map(entry -> entry.at().plus(window));
     }
 
     /// When the rescalings in the period leave it.
-    Stream<Instant> periodEnds(Duration period, Instant now) {
+    Stream<MonotonicTime> periodEnds(Duration period, MonotonicTime now) {
         return within(rescalings, period, now).map(entry -> entry.at().plus(period));
     }
 
-    private static Stream<Entry> within(Deque<Entry> entries, Duration span, Instant now) {
+    private static Stream<Entry> within(Deque<Entry> entries, Duration span, MonotonicTime now) {
         return entries.stream().filter(entry -> entry.at().plus(span).isAfter(now));
     }
 

@@ -1,11 +1,11 @@
 package io.leme.controllers.autoscaling;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.view.ApiEnum;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -69,7 +69,7 @@ record ScalingRules(
     }
 
     /// By how many pods the size may change in this direction now.
-    long allowedStep(int current, ScalingHistory history, Instant now) {
+    long allowedStep(int current, ScalingHistory history, MonotonicTime now) {
         LongStream steps =
                 policies.stream()
                         .mapToLong(policy -> {
@@ -87,7 +87,7 @@ record ScalingRules(
     }
 
     /// The times at which these rules may allow more than now.
-    Stream<Instant> changes(ScalingHistory history, Instant now) {
+    Stream<MonotonicTime> changes(ScalingHistory history, MonotonicTime now) {
         return Stream.concat(
                 history.windowEnds(window, now),
                 policies.stream().flatMap(policy -> history.periodEnds(policy.period(), now)));

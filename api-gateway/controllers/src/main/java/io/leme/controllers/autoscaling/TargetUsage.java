@@ -5,6 +5,7 @@ import io.leme.common.syntax.GoDuration;
 import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.view.ConditionStatus;
 import io.leme.machinery.view.PodPhase;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,11 +114,13 @@ final class TargetUsage {
         if (started == null || changed == null) {
             return true;
         }
-        if (!now.isBefore(started.plus(CPU_INITIALIZATION))) {
-            return !pod.asPod().isReady() && changed.isBefore(started.plus(INITIAL_READINESS));
+        boolean unready = pod.asPod().ready().is(ConditionStatus.FALSE);
+        // A start far in the future was written by a wrong clock, and would never be over.
+        if (started.until(now).abs().compareTo(CPU_INITIALIZATION) >= 0) {
+            return unready && changed.isBefore(started.plus(INITIAL_READINESS));
         }
         Instant sampleEnd = ApiFields.time(metrics.path("timestamp")).orElse(now);
         Duration window = GoDuration.parse(metrics.path("window").asText()).orElse(Duration.ZERO);
-        return !pod.asPod().isReady() || sampleEnd.minus(window).isBefore(changed);
+        return unready || sampleEnd.minus(window).isBefore(changed);
     }
 }

@@ -9,6 +9,7 @@ import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectIndex;
+import io.leme.controllers.owner.ExpiredObjects;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
@@ -18,6 +19,7 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,17 +30,20 @@ import java.util.function.Consumer;
 ///
 /// A token comes from a TokenRequest that is bound to the Secret, because a client of the API has
 /// no signing key. Unlike the token that Kubernetes writes, it has an audience and an expiry time.
-/// It is replaced when the signing key is.
+/// It is replaced when the signing key is, and when a clock that was ahead has dated it in the
+/// future.
 ///
 /// @param signingKeyId empty while it is unknown
 public record AccountTokenSecrets(
         Informer secrets,
         Informer configMaps,
         ApiClient client,
+        InstantSource clock,
         AtomicReference<String> signingKeyId) {
     private static final String ACCOUNT_NAME = "kubernetes.io/service-account.name";
     private static final String ACCOUNT_UID = "kubernetes.io/service-account.uid";
     private static final String BOUND_UID = "/kubernetes.io/secret/uid";
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
     private static final Duration LIFETIME = Duration.ofDays(100 * 365);
 
     /// Token Secrets by their namespace.
@@ -53,8 +58,16 @@ public record AccountTokenSecrets(
                         context.client(
                                 User.authenticated(
                                         "system:kube-controller-manager", "", List.of())),
+                        context.clock(),
                         new AtomicReference<>(""));
-        Controller controller = context.controller("serviceaccount-token", 1, self::sync);
+        Controller controller = context.controller("serviceaccount-token", 2, self::sync);
+        Runnable enqueueAll =
+                () ->
+                        controller.enqueueAll(
+                                Informer.ignoringUnreadable(self.secrets::all).stream()
+                                        .filter(AccountTokenSecrets::isToken)
+                                        .toList());
+        context.onStop(context.clock().onStep(enqueueAll));
         tokenKeys.ifPresent(file ->
                 CertificateFileWatch.register(
                         context,
@@ -62,10 +75,7 @@ public record AccountTokenSecrets(
                         file,
                         keys -> {
                             self.signingKeyId.set(JsonWebKeys.id(keys.getFirst().getPublicKey()));
-                            controller.enqueueAll(
-                                    Informer.ignoringUnreadable(self.secrets::all).stream()
-                                            .filter(AccountTokenSecrets::isToken)
-                                            .toList());
+                            enqueueAll.run();
                         }));
         Consumer<String> enqueueNamespace =
                 namespace -> controller.enqueueAll(self.secrets.indexed(TOKENS, namespace));
@@ -97,7 +107,7 @@ public record AccountTokenSecrets(
                         account(secret)
                                 .ifPresentOrElse(
                                         account -> fill(secret, account),
-                                        () -> client.delete(secret)));
+                                        () -> ExpiredObjects.delete(client, secret)));
     }
 
     /// Asks the server, because the account is often created just before its Secret.
@@ -124,20 +134,22 @@ public record AccountTokenSecrets(
                     ClusterInfoPublisher.rootCa(configMaps, secret.namespace())
                             .ifPresent(ca -> data.put("ca.crt", Base64Text.encode(ca)));
                     String token = Base64Text.decode(data.path("token"));
-                    if (token.isEmpty() || hasFormerKey(token, secret)) {
+                    if (token.isEmpty() || isUnusable(token, secret)) {
                         data.put("token", Base64Text.encode(requestToken(secret, account)));
                     }
                 });
     }
 
     /// False for a token that is not bound to the Secret, because somebody else has put it there.
-    private boolean hasFormerKey(String token, KubeObject secret) {
+    private boolean isUnusable(String token, KubeObject secret) {
         String current = signingKeyId.get();
-        return !current.isEmpty()
-                && JsonWebToken.parse(token)
-                        .filter(each -> each.payload().at(BOUND_UID).asText().equals(secret.uid()))
-                        .filter(each -> !each.keyId().equals(current))
-                        .isPresent();
+        long latestStart = clock.instant().plus(MAX_CLOCK_SKEW).getEpochSecond();
+        return JsonWebToken.parse(token)
+                .filter(each -> each.payload().at(BOUND_UID).asText().equals(secret.uid()))
+                .filter(each ->
+                        (!current.isEmpty() && !each.keyId().equals(current))
+                                || each.payload().path("nbf").asLong() > latestStart)
+                .isPresent();
     }
 
     private String requestToken(KubeObject secret, KubeObject account) {
@@ -155,7 +167,7 @@ public record AccountTokenSecrets(
                                         ApiKind.SERVICE_ACCOUNT, account.key(), "token", request))
                         .at("/status/token")
                         .asText();
-        if (hasFormerKey(token, secret)) {
+        if (isUnusable(token, secret)) {
             throw ApiErrors.serviceUnavailable("the signing key is being replaced");
         }
         return token;

@@ -34,6 +34,7 @@ public record BootstrapSigner(
                 };
         context.listen(self.configMaps, listener);
         context.listen(self.secrets, listener);
+        context.onStop(context.clock().onStep(() -> controller.enqueue(ClusterInfoPublisher.KEY)));
     }
 
     private void sync(NamespacedName key) {
@@ -47,7 +48,9 @@ public record BootstrapSigner(
     private void sign(ObjectNode data) {
         String content = data.path(ClusterInfoPublisher.KUBECONFIG).asText();
         data.properties().removeIf(entry -> entry.getKey().startsWith(SIGNATURE_PREFIX));
-        Informer.ignoringUnreadable(() -> secrets.in(BootstrapToken.NAMESPACE)).stream()
+        Informer.ignoringUnreadable(() ->
+                        Informer.ignoringUnreadable(() -> secrets.in(BootstrapToken.NAMESPACE)))
+                .stream()
                 .flatMap(secret -> BootstrapToken.of(secret).stream())
                 .filter(token -> token.maySign(wallClock.instant()))
                 .forEach(token -> data.put(SIGNATURE_PREFIX + token.id(), token.sign(content)));

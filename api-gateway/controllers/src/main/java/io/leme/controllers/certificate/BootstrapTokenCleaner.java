@@ -2,14 +2,18 @@ package io.leme.controllers.certificate;
 
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.owner.ExpiredObjects;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import java.time.Duration;
 
 /// Deletes bootstrap tokens when they expire.
 public final class BootstrapTokenCleaner extends ObjectController {
+    /// The time of day is read again this often, because it may have been behind.
+    private static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
     private BootstrapTokenCleaner(ControllerContext context) {
-        super(context, ApiKind.SECRET, 1, "token-cleaner");
+        super(context, ApiKind.SECRET, 2, "token-cleaner");
     }
 
     public static void register(ControllerContext context) {
@@ -25,9 +29,11 @@ public final class BootstrapTokenCleaner extends ObjectController {
                 .ifPresent(expiry -> {
                     Duration left = Duration.between(context.wallTime(), expiry);
                     if (left.isPositive()) {
-                        controller.enqueueAfterWallTime(secret.key(), left);
+                        controller.enqueueAfterWallTime(
+                                secret.key(),
+                                left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT);
                     } else {
-                        client.delete(secret);
+                        ExpiredObjects.delete(client, secret);
                     }
                 });
     }

@@ -23,7 +23,7 @@ public record CsrApprover(Informer requests, ApiClient client) {
     public static void register(ControllerContext context) {
         ApiClient client = context.clientOf(Csr.ACCOUNT);
         var self = new CsrApprover(context.informer(ApiKind.SIGNING_REQUEST), client);
-        context.controller("csr-approver", 1, self::sync).watch(self.requests);
+        context.controller("csr-approver", 2, self::sync).watch(self.requests);
     }
 
     private void sync(NamespacedName key) {

@@ -29,7 +29,7 @@ public record CsrSigner(
         ApiClient client = context.clientOf(Csr.ACCOUNT);
         Informer requests = context.informer(ApiKind.SIGNING_REQUEST);
         var self = new CsrSigner(requests, client, authority, context.clock().wallClock());
-        context.controller("csr-signer", 1, self::sync).watch(requests);
+        context.controller("csr-signer", 2, self::sync).watch(requests);
     }
 
     private void sync(NamespacedName key) {

@@ -4,19 +4,22 @@ import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.controllers.owner.Ownership;
+import io.leme.controllers.owner.ParallelRequests;
 import io.leme.controllers.owner.PodControl;
 import io.leme.controllers.owner.RevisionHistory;
 import io.leme.controllers.owner.Revisions;
 import io.leme.controllers.owner.SlowStart;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.workqueue.Backoff;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +43,9 @@ public final class DaemonSetController extends ObjectController {
     private final PodControl podControl;
     private final Map<NamespacedName, FailedPodBackoff> backoffs = new ConcurrentHashMap<>();
 
+    /// The sets whose last writes of pods have failed.
+    private final Set<NamespacedName> refused = ConcurrentHashMap.newKeySet();
+
     private DaemonSetController(ControllerContext context) {
         super(context, ApiKind.DAEMON_SET, WORKERS, "daemon-set-controller", NAME);
         this.nodes = context.informer(ApiKind.NODE);
@@ -55,6 +61,7 @@ public final class DaemonSetController extends ObjectController {
     private void watch() {
         controller.watch(objects);
         context.onReset(backoffs::clear);
+        context.onReset(refused::clear);
         ownership.watch(context, controller, objects);
         history.watch(context, controller, objects);
         controller.watchRelated(nodes, change -> mayChangeFit(change) ? objects.all() : List.of());
@@ -67,6 +74,7 @@ public final class DaemonSetController extends ObjectController {
     @Override
     protected void forget(NamespacedName key) {
         backoffs.remove(key);
+        refused.remove(key);
     }
 
     @Override
@@ -78,26 +86,42 @@ public final class DaemonSetController extends ObjectController {
         Revisions revisions = history.record(set);
         List<KubeObject> pods = ownership.claim(set);
         var template = new DaemonTemplate(set, revisions);
-        var state = DaemonSetState.of(set, template, nodes.all(), pods, context.now());
-        pods.stream()
-                .flatMap(pod -> pod.asPod().availableAt(state.minReadySeconds()).stream())
-                .filter(state.now()::isBefore)
-                .min(Comparator.naturalOrder())
-                .ifPresent(at -> controller.enqueueAt(set.key(), at));
+        var state =
+                DaemonSetState.of(
+                        set,
+                        template,
+                        nodesInOrder(set),
+                        pods,
+                        new Deadlines(controller, set.key()));
         try {
+            refused.add(set.key());
             carryOut(nextSteps(state), state);
+            refused.remove(set.key());
         } finally {
             client.updateStatus(set, state.status(revisions.collisionCount()));
         }
         trimHistory(set, revisions, pods);
     }
 
+    /// By name; after a failure in random order, so that a rollout gets past a refused pod. A node
+    /// that can't be read counts with its last state.
+    private List<KubeObject> nodesInOrder(KubeObject set) {
+        List<KubeObject> all = Informer.ignoringUnreadable(nodes::all);
+        all.sort(Comparator.comparing(KubeObject::name));
+        if (refused.contains(set.key())) {
+            Collections.shuffle(all, context.random());
+        }
+        return all;
+    }
+
     private DaemonSteps nextSteps(DaemonSetState state) {
         FailedPodBackoff backoff =
                 backoffs.computeIfAbsent(state.set().key(), _ -> new FailedPodBackoff());
-        backoff.expire(state.set(), state.now());
+        backoff.expire(state.set(), context.monotonic());
         DaemonSteps steps =
                 DaemonSteps.placement(state, (node, pod) -> mayDelete(state, backoff, node, pod));
+        steps.delete()
+                .addAll(state.stranded(node -> !nodes.isUnreadable(new NamespacedName("", node))));
         return steps.isEmpty() ? DaemonSteps.rollout(state) : steps;
     }
 
@@ -112,11 +136,10 @@ public final class DaemonSetController extends ObjectController {
             events.normal(state.set(), "SucceededDaemonPod", message);
             return true;
         }
-        if (state.now().isBefore(backoff.notBefore(node.name()))) {
-            controller.enqueueAt(state.set().key(), backoff.notBefore(node.name()));
+        if (!controller.dueOrRequeue(state.set().key(), backoff.notBefore(node.name()))) {
             return false;
         }
-        backoff.recordDeletion(node.name(), state.now());
+        backoff.recordDeletion(node.name(), context.monotonic());
         String message = "Found failed" + found + ", will try to kill it";
         events.warning(state.set(), "FailedDaemonPod", message);
         return true;
@@ -125,12 +148,13 @@ public final class DaemonSetController extends ObjectController {
     /// Deletes first, because that may free the quota for which a creation is refused.
     private void carryOut(DaemonSteps steps, DaemonSetState state) {
         try {
-            SlowStart.forEach(
+            ParallelRequests.send(
                     steps.delete().stream().limit(MAX_WRITES).toList(),
                     pod -> podControl.delete(state.set(), pod));
         } finally {
-            SlowStart.forEach(
+            SlowStart.forEachDistinct(
                     steps.create().stream().limit(MAX_WRITES).toList(),
+                    context.random(),
                     node -> podControl.create(state.set(), state.template().newPod(node)));
         }
     }
@@ -159,26 +183,28 @@ public final class DaemonSetController extends ObjectController {
         private final Map<String, Deletion> lastByNode = new HashMap<>();
         private String generation = "";
 
-        private record Deletion(Instant time, int number) {}
+        private record Deletion(MonotonicTime time, int number) {}
 
         /// Forgets the failures of other generations, and those that are long past.
-        void expire(KubeObject set, Instant now) {
+        void expire(KubeObject set, MonotonicTime now) {
             String present = set.uid() + "/" + set.generation();
             if (!present.equals(generation)) {
                 generation = present;
                 lastByNode.clear();
             }
-            Instant oldest = now.minus(PAUSES.longest().multipliedBy(2));
+            MonotonicTime oldest = now.minus(PAUSES.longest().multipliedBy(2));
             lastByNode.values().removeIf(deletion -> deletion.time().isBefore(oldest));
         }
 
         /// When the next failed pod on a node may be deleted.
-        Instant notBefore(String node) {
+        MonotonicTime notBefore(String node) {
             Deletion last = lastByNode.get(node);
-            return last == null ? Instant.MIN : last.time().plus(PAUSES.after(last.number()));
+            return last == null
+                    ? MonotonicTime.LONG_AGO
+                    : last.time().plus(PAUSES.after(last.number()));
         }
 
-        void recordDeletion(String node, Instant now) {
+        void recordDeletion(String node, MonotonicTime now) {
             Deletion last = lastByNode.get(node);
             lastByNode.put(node, new Deletion(now, last == null ? 1 : last.number() + 1));
         }

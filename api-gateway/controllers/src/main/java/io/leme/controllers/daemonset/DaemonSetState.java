@@ -5,35 +5,35 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.StatusEdits;
 import io.leme.controllers.owner.CountOrPercent;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.UpdateStrategy;
 import java.math.RoundingMode;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// The state of a set during one sync.
 ///
-/// @param nodes all nodes, by name
-/// @param stranded unscheduled pods for nodes that are gone; scheduled ones are left to the pod
-///   garbage collector
+/// @param nodes all nodes, in the order of a rollout
+/// @param elsewhere the pods of each node that is gone or was never readable
 record DaemonSetState(
         KubeObject set,
         DaemonTemplate template,
         List<DaemonNode> nodes,
-        List<KubeObject> stranded,
-        Instant now) {
+        List<DaemonNode> elsewhere,
+        Set<KubeObject> available) {
     static DaemonSetState of(
             KubeObject set,
             DaemonTemplate template,
             List<KubeObject> nodes,
             List<KubeObject> pods,
-            Instant now) {
+            Deadlines deadlines) {
         Map<String, List<KubeObject>> byNode =
                 pods.stream()
                         .filter(pod -> !(pod.isTerminating() && pod.asPod().isTerminal()))
@@ -49,25 +49,29 @@ record DaemonSetState(
                     Objects.requireNonNullElse(byNode.remove(node.name()), List.of());
             all.add(new DaemonNode(node.name(), template.fit(node), own));
         }
-        all.sort(Comparator.comparing(DaemonNode::name));
-        List<KubeObject> stranded =
-                byNode.values().stream()
-                        .flatMap(List::stream)
-                        .filter(pod -> !pod.asPod().isScheduled() && !pod.isTerminating())
-                        .toList();
-        return new DaemonSetState(set, template, all, stranded, now);
+        List<DaemonNode> elsewhere = new ArrayList<>();
+        byNode.forEach((name, own) ->
+                elsewhere.add(new DaemonNode(name, DaemonTemplate.Fit.TOLERATED, own)));
+        return new DaemonSetState(
+                set, template, all, elsewhere, Set.copyOf(deadlines.available(set, pods)));
     }
 
     List<DaemonNode> wantedNodes() {
         return nodes.stream().filter(DaemonNode::isWanted).toList();
     }
 
-    long minReadySeconds() {
-        return set.spec().path("minReadySeconds").asLong(0);
+    /// The unscheduled pods for nodes that are gone. Scheduled ones are left to the pod garbage
+    /// collector.
+    List<KubeObject> stranded(Predicate<String> isGone) {
+        return elsewhere.stream()
+                .filter(node -> isGone.test(node.name()))
+                .flatMap(node -> node.remaining().stream())
+                .filter(pod -> !pod.asPod().isScheduled())
+                .toList();
     }
 
     boolean isAvailable(KubeObject pod) {
-        return pod.asPod().isAvailable(minReadySeconds(), now);
+        return available.contains(pod);
     }
 
     boolean isRolling() {
@@ -92,7 +96,7 @@ record DaemonSetState(
                 wanted.stream().flatMap(node -> node.pods().stream().limit(1)).toList();
         long misscheduled =
                 nodes.stream().filter(node -> !node.isWanted() && !node.pods().isEmpty()).count();
-        long available = pods.stream().filter(this::isAvailable).count();
+        long serving = pods.stream().filter(this::isAvailable).count();
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         status.put("currentNumberScheduled", pods.size())
                 .put("numberMisscheduled", misscheduled)
@@ -101,8 +105,8 @@ record DaemonSetState(
                 .put("observedGeneration", set.generation());
         long updated = pods.stream().filter(template::isUpdated).count();
         StatusEdits.putCount(status, "updatedNumberScheduled", updated);
-        StatusEdits.putCount(status, "numberAvailable", available);
-        StatusEdits.putCount(status, "numberUnavailable", wanted.size() - available);
+        StatusEdits.putCount(status, "numberAvailable", serving);
+        StatusEdits.putCount(status, "numberUnavailable", wanted.size() - serving);
         StatusEdits.putCount(status, "collisionCount", collisionCount);
         StatusEdits.keepConditions(status, set);
         return status;

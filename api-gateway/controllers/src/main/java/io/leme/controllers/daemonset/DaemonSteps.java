@@ -51,7 +51,7 @@ record DaemonSteps(List<String> create, List<KubeObject> delete) {
                 steps.delete().addAll(running);
             }
         }
-        steps.delete().addAll(state.stranded());
+
         return steps;
     }
 
@@ -84,6 +84,10 @@ record DaemonSteps(List<String> create, List<KubeObject> delete) {
     /// Without surge: deletes outdated pods. [#placement] creates their successors in a later sync.
     private void deleteFirst(DaemonSetState state, int desired) {
         long allowed = Math.max(1, state.limit("maxUnavailable", desired));
+        allowed -=
+                state.elsewhere().stream()
+                        .filter(node -> node.remaining().stream().noneMatch(state::isAvailable))
+                        .count();
         List<KubeObject> candidates = new ArrayList<>();
         for (DaemonNode node : state.nodes()) {
             List<KubeObject> pods = node.remaining();
@@ -103,6 +107,7 @@ record DaemonSteps(List<String> create, List<KubeObject> delete) {
     /// number of pods stays available.
     private void createFirst(DaemonSetState state, int desired) {
         long allowed = state.limit("maxSurge", desired);
+        allowed -= state.elsewhere().stream().filter(node -> node.remaining().size() > 1).count();
         long spare = -desired;
         List<String> candidates = new ArrayList<>();
         List<KubeObject> withoutSuccessor = new ArrayList<>();

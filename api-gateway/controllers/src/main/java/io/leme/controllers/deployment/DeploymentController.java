@@ -2,6 +2,7 @@ package io.leme.controllers.deployment;
 
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.controllers.owner.Ownership;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -27,7 +28,8 @@ public final class DeploymentController extends ObjectController {
     @Override
     protected void sync(KubeObject deployment) {
         List<KubeObject> sets = ownership.claim(deployment);
-        new DeploymentSync(client, events, deployment, sets, context.now())
+        var deadlines = new Deadlines(controller, deployment.key());
+        new DeploymentSync(client, events, deployment, sets, deadlines, context.now())
                 .run()
                 .ifPresent(deadline -> controller.enqueueAt(deployment.key(), deadline));
     }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.informer.StatusEdits;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
@@ -23,10 +25,12 @@ final class DeploymentStatus {
 
     private final KubeObject deployment;
     private final DeploymentSpec spec;
+    private final Deadlines deadlines;
     private final Instant now;
     private final ObjectNode status;
 
-    DeploymentStatus(KubeObject deployment, DeploymentSpec spec, Instant now) {
+    DeploymentStatus(KubeObject deployment, DeploymentSpec spec, Deadlines deadlines, Instant now) {
+        this.deadlines = deadlines;
         this.deployment = deployment;
         this.spec = spec;
         this.now = now;
@@ -113,11 +117,12 @@ final class DeploymentStatus {
     }
 
     /// When the rollout times out unless it makes progress; empty if none is under way.
-    Optional<Instant> deadline() {
+    Optional<MonotonicTime> deadline() {
         if (Set.of(COMPLETE, TIMED_OUT, PAUSED).contains(progress().reason())) {
             return Optional.empty();
         }
         return ApiFields.time(progress().json().path("lastUpdateTime"))
+                .map(updated -> deadlines.timeOf(deployment, updated))
                 .flatMap(updated -> spec.progressDeadline().map(updated::plus));
     }
 
@@ -126,7 +131,7 @@ final class DeploymentStatus {
             setProgress(ConditionStatus.TRUE, COMPLETE, subject + " has successfully progressed.");
         } else if (hasProgressed()) {
             renewProgress("ReplicaSetUpdated", subject + " is progressing.");
-        } else if (deadline().filter(at -> !at.isAfter(now)).isPresent()) {
+        } else if (deadline().filter(deadlines::hasCome).isPresent()) {
             setProgress(ConditionStatus.FALSE, TIMED_OUT, subject + " has timed out progressing.");
         }
     }

@@ -2,16 +2,21 @@ package io.leme.controllers.deployment;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.EventRecorder;
+import io.leme.controllers.owner.Deadlines;
+import io.leme.controllers.owner.ExpiredObjects;
+import io.leme.controllers.owner.ParallelRequests;
 import io.leme.controllers.owner.PodControl;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.codec.JsonEquality;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.IndependentSteps;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +32,7 @@ final class DeploymentSync {
     private final KubeObject deployment;
     private final DeploymentSpec spec;
     private final DeploymentStatus status;
+    private final IndependentSteps requests = new IndependentSteps();
     private DeploymentRevisions revisions;
 
     DeploymentSync(
@@ -34,17 +40,18 @@ final class DeploymentSync {
             EventRecorder events,
             KubeObject deployment,
             List<KubeObject> sets,
+            Deadlines deadlines,
             Instant now) {
         this.client = client;
         this.events = events;
         this.deployment = deployment;
         this.spec = DeploymentSpec.of(deployment);
-        this.status = new DeploymentStatus(deployment, spec, now);
+        this.status = new DeploymentStatus(deployment, spec, deadlines, now);
         this.revisions = DeploymentRevisions.of(deployment, sets);
     }
 
     /// @return the progress deadline, if a rollout is under way
-    Optional<Instant> run() {
+    Optional<MonotonicTime> run() {
         if (deployment.isTerminating()) {
             status.count(revisions);
             writeStatus();
@@ -58,6 +65,7 @@ final class DeploymentSync {
             rollOut();
         }
         writeStatus();
+        requests.finish();
         return status.deadline();
     }
 
@@ -115,7 +123,7 @@ final class DeploymentSync {
             createCurrent(allowedCurrentSize());
         }
         if (revisions.current().isPresent()) {
-            nextSizes().forEach(this::resize);
+            nextSizes().forEach(size -> requests.run(() -> resize(size)));
         }
     }
 
@@ -123,7 +131,7 @@ final class DeploymentSync {
         if (!revisions.old().stream().allMatch(DeploymentRevision::hasStopped)) {
             revisions.old().stream()
                     .filter(DeploymentRevision::isActive)
-                    .forEach(old -> resize(new RevisionSize(old, 0)));
+                    .forEach(old -> requests.run(() -> resize(new RevisionSize(old, 0))));
         } else if (revisions.current().isEmpty()) {
             createCurrent(spec.replicas());
         } else {
@@ -188,7 +196,10 @@ final class DeploymentSync {
     }
 
     private void deleteExpired() {
-        revisions.expired(spec.historyLimit()).forEach(old -> client.delete(old.set()));
+        ParallelRequests.attempt(
+                requests,
+                revisions.expired(spec.historyLimit()),
+                old -> ExpiredObjects.delete(client, old.set()));
     }
 
     /// The number of the current revision is an annotation that is written with the status, so that

@@ -7,6 +7,7 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.owner.ParallelRequests;
 import io.leme.controllers.owner.PodControl;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -17,6 +18,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.ApiEnum;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// The controller of CronJobs.
 public final class CronJobController extends ObjectController {
@@ -66,27 +69,47 @@ public final class CronJobController extends ObjectController {
     @Override
     protected void sync(KubeObject cronJob) {
         List<KubeObject> owned = jobs.controlledBy(cronJob);
-        var status = new CronJobStatus(client, events, cronJob);
-        status.observe(owned);
+        Instant now = context.now().truncatedTo(ChronoUnit.SECONDS);
+        var status = new CronJobStatus(client, events, cronJob, now);
+        status.observe(owned, scheduledUntil(cronJob, status));
         try {
             if (cronJob.spec().path("suspend").asBoolean()) {
                 scheduleChanges.noteSuspended(cronJob);
             } else if (!cronJob.isTerminating()) {
                 Timetable.of(cronJob, events)
-                        .ifPresent(times -> startDueJob(cronJob, times, status));
+                        .ifPresent(times -> startDueJob(cronJob, times, status, now));
             }
         } finally {
             // The history is trimmed also if a new job was refused, because it may fill the quota.
             status.write();
-            deleteHistory(cronJob, owned, Jobs.COMPLETE, "successfulJobsHistoryLimit");
-            deleteHistory(cronJob, owned, Jobs.FAILED, "failedJobsHistoryLimit");
+            ParallelRequests.send(
+                    Stream.concat(
+                                    expired(
+                                            cronJob,
+                                            owned,
+                                            Jobs.COMPLETE,
+                                            "successfulJobsHistoryLimit"),
+                                    expired(cronJob, owned, Jobs.FAILED, "failedJobsHistoryLimit"))
+                            .toList(),
+                    job -> deleteUnlessNew(cronJob, job));
         }
     }
 
+    /// The time up to which the schedule is done. One from a wrong clock is replaced by the time
+    /// when that was noticed, so that the schedule goes on and repeats no job from before.
+    private Instant scheduledUntil(KubeObject cronJob, CronJobStatus status) {
+        Instant stored = status.lastScheduleTime().orElseGet(cronJob::created);
+        if (!Jobs.isFromWrongClock(stored, context.now())) {
+            return stored;
+        }
+        Duration sinceNoticed = controller.since(cronJob.key(), stored).until(context.monotonic());
+        return context.now().minus(sinceNoticed).truncatedTo(ChronoUnit.SECONDS);
+    }
+
     /// Of several missed times only the latest starts a job.
-    private void startDueJob(KubeObject cronJob, Timetable times, CronJobStatus status) {
-        Instant now = context.now().truncatedTo(ChronoUnit.SECONDS);
-        Instant last = status.lastScheduleTime().orElseGet(cronJob::created);
+    private void startDueJob(
+            KubeObject cronJob, Timetable times, CronJobStatus status, Instant now) {
+        Instant last = scheduledUntil(cronJob, status);
         Optional<Instant> latest = times.latest(last, now);
         times.next(latest.orElse(last))
                 .ifPresent(next -> controller.enqueueAt(cronJob.key(), next));
@@ -156,19 +179,20 @@ public final class CronJobController extends ObjectController {
         }
     }
 
-    private void deleteHistory(
+    private Stream<KubeObject> expired(
             KubeObject cronJob, List<KubeObject> owned, String condition, String limit) {
-        owned.stream()
-                .filter(job -> job.condition(condition).isTrue() && !job.isTerminating())
-                .sorted(Jobs.BY_START.reversed())
+        return owned.stream()
+                .filter(job -> job.condition(condition).isTrue())
+                .sorted(Jobs.byStart(context.now()).reversed())
                 .skip(cronJob.spec().path(limit).asInt(Integer.MAX_VALUE))
-                .forEach(job ->
-                        newJobs.remaining(job)
-                                .ifPresentOrElse(
-                                        time ->
-                                                controller.enqueueAfterWallTime(
-                                                        cronJob.key(), time),
-                                        () -> delete(cronJob, job)));
+                .filter(job -> !job.isTerminating());
+    }
+
+    private void deleteUnlessNew(KubeObject cronJob, KubeObject job) {
+        newJobs.remaining(job)
+                .ifPresentOrElse(
+                        time -> controller.enqueueAfterWallTime(cronJob.key(), time),
+                        () -> delete(cronJob, job));
     }
 
     private void delete(KubeObject cronJob, KubeObject job) {
@@ -200,6 +224,9 @@ public final class CronJobController extends ObjectController {
                             new Seen(schedule, Optional.empty()),
                             (before, _) ->
                                     before.schedule().equals(schedule)
+                                                    && before.changed()
+                                                            .filter(now::isBefore)
+                                                            .isEmpty()
                                             ? before
                                             : new Seen(schedule, Optional.of(now)))
                     .changed();

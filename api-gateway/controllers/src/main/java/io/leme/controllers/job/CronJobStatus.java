@@ -24,12 +24,14 @@ final class CronJobStatus {
     private final ApiClient client;
     private final EventRecorder events;
     private final KubeObject cronJob;
+    private final Instant now;
     private final ObjectNode status;
 
     /// The active jobs by their uids.
     private final Map<String, KubeObject> active = new LinkedHashMap<>();
 
-    CronJobStatus(ApiClient client, EventRecorder events, KubeObject cronJob) {
+    CronJobStatus(ApiClient client, EventRecorder events, KubeObject cronJob, Instant now) {
+        this.now = now;
         this.client = client;
         this.events = events;
         this.cronJob = cronJob;
@@ -37,16 +39,17 @@ final class CronJobStatus {
     }
 
     /// @param owned the jobs that the CronJob controls
-    void observe(List<KubeObject> owned) {
+    /// @param recorded the status knows the jobs up to this scheduled time
+    void observe(List<KubeObject> owned, Instant recorded) {
         Map<String, KubeObject> byUid =
                 owned.stream().collect(Collectors.toMap(KubeObject::uid, job -> job));
         status.path("active").forEach(reference -> observeListed(reference, byUid));
-        Instant recorded = lastScheduleTime().orElse(Instant.MIN);
+
         for (KubeObject job : owned) {
             // Records a job whose creation was not followed by a write of the status, as after a
             // crash.
             Jobs.scheduledTime(cronJob, job)
-                    .filter(recorded::isBefore)
+                    .filter(time -> time.isAfter(recorded) && !time.isAfter(now))
                     .ifPresent(time -> started(job, time));
             ApiFields.time(job.status().path("completionTime"))
                     .ifPresent(time -> advance("lastSuccessfulTime", time));
@@ -118,7 +121,9 @@ final class CronJobStatus {
     }
 
     private void advance(String field, Instant time) {
-        if (time.isAfter(time(field).orElse(Instant.MIN))) {
+        Instant known =
+                time(field).filter(each -> !Jobs.isFromWrongClock(each, now)).orElse(Instant.MIN);
+        if (time.isAfter(known) && !Jobs.isFromWrongClock(time, now)) {
             status.put(field, KubernetesTime.seconds(time));
         }
     }

@@ -2,11 +2,12 @@ package io.leme.controllers.job;
 
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.owner.Deadlines;
+import io.leme.controllers.owner.ExpiredObjects;
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -24,13 +25,14 @@ public final class FinishedJobCleaner extends ObjectController {
     public static void register(ControllerContext context) {
         var self = new FinishedJobCleaner(context);
         self.controller.watch(
-                self.objects, change -> change.anyState(job -> expiry(job).isPresent()));
+                self.objects, change -> change.anyState(job -> finishedAt(job).isPresent()));
     }
 
     @Override
     protected void sync(KubeObject job) {
-        Optional<Instant> expiry = expiry(job);
-        if (expiry.isPresent() && controller.dueOrRequeue(job.key(), expiry.get())) {
+        Duration ttl = Duration.ofSeconds(job.spec().path(TTL).asInt());
+        var deadlines = new Deadlines(controller, job.key());
+        if (finishedAt(job).filter(end -> deadlines.hasElapsed(job, end, ttl)).isPresent()) {
             newJobs.remaining(job)
                     .ifPresentOrElse(
                             time -> controller.enqueueAfterWallTime(job.key(), time),
@@ -38,24 +40,15 @@ public final class FinishedJobCleaner extends ObjectController {
         }
     }
 
-    private static Optional<Instant> expiry(KubeObject job) {
+    /// Empty for a job that is not to be deleted.
+    private static Optional<Instant> finishedAt(KubeObject job) {
         if (!job.spec().has(TTL) || job.isTerminating()) {
             return Optional.empty();
         }
-        return Jobs.finalCondition(job)
-                .flatMap(type -> job.condition(type).since())
-                .map(end -> end.plusSeconds(job.spec().path(TTL).asInt()));
+        return Jobs.finalCondition(job).flatMap(type -> job.condition(type).since());
     }
 
-    /// Deletes only the version that was read, because the time to live may have been raised.
     private void delete(KubeObject job) {
-        var options =
-                new ApiDeleteOptions(
-                        false,
-                        job.uid(),
-                        job.meta().resourceVersion(),
-                        Optional.empty(),
-                        Optional.of(PropagationPolicy.FOREGROUND));
-        client.send(new ApiRequest.Delete(ApiKind.JOB, job.key(), options));
+        ExpiredObjects.delete(client, job, Optional.of(PropagationPolicy.FOREGROUND));
     }
 }

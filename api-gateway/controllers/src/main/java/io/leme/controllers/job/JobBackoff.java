@@ -1,10 +1,11 @@
 package io.leme.controllers.job;
 
+import io.leme.controllers.owner.Deadlines;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.workqueue.Backoff;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -28,26 +29,29 @@ final class JobBackoff {
     /// More failures than these do not make the pause longer.
     private static final int MAX_FAILURES = 7;
 
+    /// Timestamps are whole seconds, and equal ones get slightly different monotonic times.
+    private static final Duration SAME_SECOND = Duration.ofMillis(500);
+
     private final Map<NamespacedName, List<Failure>> ofDeletedPods = new ConcurrentHashMap<>();
 
-    private record Failure(String jobUid, String podUid, Instant at) {}
+    private record Failure(String jobUid, String podUid, MonotonicTime at) {}
 
     /// The end of the pause after this many failures, at least one.
-    static Instant endsAt(long failures, Instant lastFailure) {
+    static MonotonicTime endsAt(long failures, MonotonicTime lastFailure) {
         return lastFailure.plus(PAUSES.after((int) Math.min(failures, MAX_FAILURES)));
     }
 
     /// The end of the pause of a job; empty if nothing has failed since the last success.
-    Optional<Instant> endsAt(JobProgress progress) {
-        List<Instant> failures = new ArrayList<>();
+    Optional<MonotonicTime> endsAt(JobProgress progress, Deadlines deadlines) {
+        List<MonotonicTime> failures = new ArrayList<>();
         remembered(progress.job()).forEach(failure -> failures.add(failure.at()));
         progress.pods().stream()
                 .filter(pod -> pod.isFailed() && !pod.object().isTerminating())
-                .forEach(pod -> failures.add(pod.finishedAt()));
+                .forEach(pod -> failures.add(pod.finishedAt(deadlines)));
         if (!failures.isEmpty()) {
             progress.pods().stream()
                     .filter(JobPod::isSucceeded)
-                    .map(JobPod::finishedAt)
+                    .map(pod -> pod.finishedAt(deadlines).minus(SAME_SECOND))
                     .max(Comparator.naturalOrder())
                     .ifPresent(success -> failures.removeIf(success::isAfter));
         }
@@ -58,13 +62,14 @@ final class JobBackoff {
 
     /// Notes the failed pods that are about to disappear. Those that the controller has deleted are
     /// not tracked, and are no failures.
-    void remember(JobProgress progress) {
+    void remember(JobProgress progress, Deadlines deadlines) {
         KubeObject job = progress.job();
         Map<String, Failure> byPod = new LinkedHashMap<>();
         remembered(job).forEach(failure -> byPod.put(failure.podUid(), failure));
         for (JobPod pod : progress.tracked()) {
             if (pod.isFailed() && pod.object().isTerminating()) {
-                byPod.putIfAbsent(pod.uid(), new Failure(job.uid(), pod.uid(), pod.finishedAt()));
+                byPod.putIfAbsent(
+                        pod.uid(), new Failure(job.uid(), pod.uid(), pod.finishedAt(deadlines)));
             }
         }
         if (!byPod.isEmpty()) {

@@ -1,18 +1,22 @@
 package io.leme.controllers.job;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.job.JobStatusWriter.JobPodCounts;
+import io.leme.controllers.owner.Deadlines;
+import io.leme.controllers.owner.ParallelRequests;
 import io.leme.controllers.owner.PodControl;
 import io.leme.controllers.owner.SlowStart;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.PodView;
+import io.leme.machinery.workqueue.IndependentSteps;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -56,80 +60,98 @@ public final class JobController extends ObjectController {
         Instant now = context.now();
         var progress = new JobProgress(job, JobSpec.of(job.spec()), podControl.claim(job));
         var status = new JobStatusWriter(client, events, progress, now);
-        Optional<JobOutcome> outcome = JobOutcome.of(progress, status.deadline(), now);
-        if (outcome.isPresent()) {
-            finish(progress, status, outcome.get());
-        } else {
-            status.deadline().ifPresent(deadline -> controller.enqueueAt(key, deadline));
-            run(progress, status, now);
-        }
+        var deadlines = new Deadlines(controller, key);
+        var requests = new IndependentSteps();
+        JobOutcome.of(progress, status.isOverdue(deadlines))
+                .ifPresentOrElse(
+                        outcome -> finish(progress, status, outcome, requests),
+                        () -> run(progress, status, deadlines, requests));
+        requests.finish();
     }
 
-    private void run(JobProgress progress, JobStatusWriter status, Instant now) {
+    private void run(
+            JobProgress progress,
+            JobStatusWriter status,
+            Deadlines deadlines,
+            IndependentSteps requests) {
         KubeObject job = progress.job();
         status.recordSuspension();
-        backoff.remember(progress);
+        backoff.remember(progress, deadlines);
         var counts = new JobPodCounts(progress);
-        try {
-            if (!job.isTerminating()) {
-                scale(progress, counts, now);
-            }
-        } finally {
-            // A refused pod must not hold up the counting of the others.
-            status.recordCounts(counts);
-            count(status, progress.releasable(job.isTerminating()), JobPod::countsAsFailure);
-            status.write();
+        if (!job.isTerminating()) {
+            requests.run(() -> scale(progress, counts, deadlines));
         }
+        status.recordCounts(counts);
+        count(status, progress.releasable(job.isTerminating()), JobPod::countsAsFailure, requests);
+        status.write();
     }
 
-    private void scale(JobProgress progress, JobPodCounts counts, Instant now) {
+    private void scale(JobProgress progress, JobPodCounts counts, Deadlines deadlines) {
         KubeObject job = progress.job();
-        JobPlan plan = JobPlan.of(progress, () -> backoff.endsAt(progress), now);
-        plan.retryAt().ifPresent(at -> controller.enqueueAt(job.key(), at));
-        SlowStart.forEach(
+        JobPlan plan =
+                JobPlan.of(progress, backoff.endsAt(progress, deadlines), deadlines, context.now());
+        ParallelRequests.send(
                 plan.surplus(),
                 pod -> {
                     podControl.deleteUncounted(job, pod);
                     counts.deleted(pod);
                 });
-        SlowStart.forEach(
-                plan.newPods(),
+        Consumer<ObjectNode> create =
                 pod -> {
                     podControl.control().create(job, pod);
                     counts.created();
-                });
+                };
+        if (progress.spec().indexed()) {
+            SlowStart.forEachDistinct(plan.newPods(), context.random(), create);
+        } else {
+            SlowStart.forEach(plan.newPods(), create);
+        }
     }
 
     /// Writes the interim condition before it deletes a pod, so that these deletions can't change
     /// the outcome after an interruption. The final condition waits until all pods have ended.
-    private void finish(JobProgress progress, JobStatusWriter status, JobOutcome outcome) {
+    private void finish(
+            JobProgress progress,
+            JobStatusWriter status,
+            JobOutcome outcome,
+            IndependentSteps requests) {
         var counts = new JobPodCounts(progress);
         status.recordInterim(outcome);
         status.recordCounts(counts);
-        List<JobPod> released = progress.releasable(true);
-        count(
-                status,
-                released,
-                pod -> (pod.isFailed() || !outcome.succeeded()) && !pod.isIgnored());
-        boolean allReleased = released.size() == progress.tracked().size();
+        List<JobPod> listed = progress.releasable(true);
+        int released =
+                count(
+                        status,
+                        listed,
+                        pod -> (pod.isFailed() || !outcome.succeeded()) && !pod.isIgnored(),
+                        requests);
+        boolean allReleased = released == progress.tracked().size();
         if (allReleased && progress.active().isEmpty() && progress.terminating().isEmpty()) {
             status.writeFinal(outcome);
             return;
         }
         status.write();
-        if (allReleased) {
-            SlowStart.forEach(progress.active(), pod -> podControl.delete(progress.job(), pod));
+        if (listed.size() == progress.tracked().size()) {
+            ParallelRequests.attempt(
+                    requests, progress.active(), pod -> podControl.delete(progress.job(), pod));
         }
     }
 
     /// The first two writes of counting. The third is the next write of the status.
-    private void count(JobStatusWriter status, List<JobPod> pods, Predicate<JobPod> isFailure) {
+    ///
+    /// @return how many pods have lost their finalizer
+    private int count(
+            JobStatusWriter status,
+            List<JobPod> pods,
+            Predicate<JobPod> isFailure,
+            IndependentSteps requests) {
         if (!pods.isEmpty()) {
             status.addUncounted(pods, isFailure);
             status.write();
-            SlowStart.forEach(pods, podControl::release);
         }
-        status.countReleased(pods);
+        List<JobPod> released = ParallelRequests.attempt(requests, pods, podControl::release);
+        status.countReleased(released);
+        return released.size();
     }
 
     private void podChanged(Change change) {

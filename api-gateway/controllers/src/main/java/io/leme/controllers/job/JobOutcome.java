@@ -2,8 +2,8 @@ package io.leme.controllers.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.view.Condition;
+import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.RestartPolicy;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,16 +14,11 @@ record JobOutcome(boolean succeeded, String reason, String message) {
     private static final String FAILURE_TARGET = "FailureTarget";
 
     /// Empty while the job goes on. If there are several causes, the one that Kubernetes reports.
-    static Optional<JobOutcome> of(JobProgress progress, Optional<Instant> deadline, Instant now) {
+    static Optional<JobOutcome> of(JobProgress progress, boolean overdue) {
         return announced(progress.job().status())
                 .or(() -> byFailurePolicy(progress))
                 .or(() -> byBackoffLimit(progress))
-                .or(() ->
-                        deadline.filter(end -> !end.isAfter(now))
-                                .flatMap(_ ->
-                                        failure(
-                                                "DeadlineExceeded",
-                                                "Job was active longer than specified deadline")))
+                .or(() -> byDeadline(overdue))
                 .or(() -> byFailedIndexes(progress))
                 .or(() -> bySuccessPolicy(progress))
                 .or(() -> byCompletions(progress));
@@ -64,6 +59,12 @@ record JobOutcome(boolean succeeded, String reason, String message) {
                 : Optional.empty();
     }
 
+    private static Optional<JobOutcome> byDeadline(boolean overdue) {
+        return overdue
+                ? failure("DeadlineExceeded", "Job was active longer than specified deadline")
+                : Optional.empty();
+    }
+
     private static long restarts(JobProgress progress) {
         if (!RestartPolicy.ON_FAILURE.is(
                 progress.job().spec().at("/template/spec/restartPolicy"))) {
@@ -71,6 +72,7 @@ record JobOutcome(boolean succeeded, String reason, String message) {
         }
         return progress.pods().stream()
                 .filter(pod -> !pod.object().asPod().isTerminal())
+                .filter(pod -> !pod.object().asPod().is(PodPhase.UNKNOWN))
                 .mapToLong(pod -> JobPod.restarts(pod.object()))
                 .sum();
     }

@@ -2,64 +2,53 @@ package io.leme.controllers.job;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.controllers.owner.PodControl;
+import io.leme.controllers.owner.ScaleDownOrder;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The pods that one sync of an unfinished Job deletes or creates.
-///
-/// @param retryAt when a backoff ends that holds back a pod
-record JobPlan(List<JobPod> surplus, List<ObjectNode> newPods, Optional<Instant> retryAt) {
+record JobPlan(List<JobPod> surplus, List<ObjectNode> newPods) {
     private static final String INDEX_VARIABLE = "JOB_COMPLETION_INDEX";
 
     /// The API shortens a longer `generateName`, which would cut off the index.
     private static final int MAX_NAME_PREFIX = 58;
 
-    /// The pod that has come least far is deleted first.
-    private static final Comparator<JobPod> DELETION_ORDER =
-            Comparator.<JobPod, Boolean>comparing(pod -> pod.object().asPod().isScheduled())
-                    .thenComparing(pod -> pod.object().asPod().is(PodPhase.RUNNING))
-                    .thenComparing(pod -> pod.object().asPod().isReady())
-                    .thenComparing(pod -> pod.object().created(), Comparator.reverseOrder());
-
-    /// @param backoffEnd of the whole job; asked only when pods are missing
-    static JobPlan of(JobProgress progress, Supplier<Optional<Instant>> backoffEnd, Instant now) {
+    /// @param backoffEnd of the whole job
+    static JobPlan of(
+            JobProgress progress,
+            Optional<MonotonicTime> backoffEnd,
+            Deadlines deadlines,
+            Instant now) {
         JobSpec spec = progress.spec();
         int wanted = wantedActive(progress);
-        List<JobPod> surplus = surplus(progress, wanted);
+        List<JobPod> surplus = surplus(progress, wanted, now);
         List<JobPod> occupying = new ArrayList<>(progress.active());
         if (!spec.replacesTerminating()) {
             occupying.addAll(progress.terminating());
         }
         int missing = Math.min(wanted - occupying.size(), JobProgress.MAX_PODS_PER_SYNC);
         if (!surplus.isEmpty() || missing <= 0) {
-            return new JobPlan(surplus, List.of(), Optional.empty());
+            return new JobPlan(surplus, List.of());
         }
-        Optional<Instant> pauseEnd =
-                spec.backoffLimitPerIndex().isPresent()
-                        ? Optional.empty()
-                        : backoffEnd.get().filter(now::isBefore);
-        if (pauseEnd.isPresent()) {
-            return new JobPlan(List.of(), List.of(), pauseEnd);
+        if (spec.backoffLimitPerIndex().isEmpty()
+                && !backoffEnd.map(deadlines::hasCome).orElse(true)) {
+            return new JobPlan(List.of(), List.of());
         }
         return spec.indexed()
-                ? ofIndexes(progress, pendingIndexes(progress, occupying, missing), now)
-                : new JobPlan(
-                        List.of(),
-                        Collections.nCopies(missing, pod(progress.job())),
-                        Optional.empty());
+                ? ofIndexes(progress, pendingIndexes(progress, occupying, missing), deadlines)
+                : new JobPlan(List.of(), Collections.nCopies(missing, pod(progress.job())));
     }
 
     private static int wantedActive(JobProgress progress) {
@@ -75,7 +64,7 @@ record JobPlan(List<JobPod> surplus, List<ObjectNode> newPods, Optional<Instant>
     }
 
     /// The active pods beyond the wanted number, and those without an index of their own.
-    private static List<JobPod> surplus(JobProgress progress, int wanted) {
+    private static List<JobPod> surplus(JobProgress progress, int wanted, Instant now) {
         boolean indexed = progress.spec().indexed();
         if (progress.active().size() <= wanted && (!indexed || haveOwnIndexes(progress.active()))) {
             return List.of();
@@ -83,7 +72,9 @@ record JobPlan(List<JobPod> surplus, List<ObjectNode> newPods, Optional<Instant>
         List<JobPod> surplus = new ArrayList<>();
         Set<Integer> indexes = new HashSet<>();
         int kept = 0;
-        for (JobPod pod : progress.active().stream().sorted(DELETION_ORDER.reversed()).toList()) {
+        List<KubeObject> active = progress.active().stream().map(JobPod::object).toList();
+        for (KubeObject object : ScaleDownOrder.ofJob(active, now).reversed()) {
+            var pod = new JobPod(object, progress.spec());
             if (kept < wanted && pod.isValid() && (!indexed || indexes.add(pod.index()))) {
                 kept++;
             } else if (surplus.size() < JobProgress.MAX_PODS_PER_SYNC) {
@@ -112,18 +103,19 @@ record JobPlan(List<JobPod> surplus, List<ObjectNode> newPods, Optional<Instant>
                 .toList();
     }
 
-    private static JobPlan ofIndexes(JobProgress progress, List<Integer> indexes, Instant now) {
+    private static JobPlan ofIndexes(
+            JobProgress progress, List<Integer> indexes, Deadlines deadlines) {
         List<ObjectNode> pods = new ArrayList<>();
-        List<Instant> pauseEnds = new ArrayList<>();
+
         for (int index : indexes) {
             Optional<JobPod> replaced = progress.awaitingRetry(index);
-            replaced.map(pod -> JobBackoff.endsAt(pod.attempt(), pod.finishedAt()))
-                    .filter(now::isBefore)
-                    .ifPresentOrElse(
-                            pauseEnds::add,
-                            () -> pods.add(indexedPod(progress.job(), index, replaced)));
+            if (replaced.map(pod -> JobBackoff.endsAt(pod.attempt(), pod.finishedAt(deadlines)))
+                    .map(deadlines::hasCome)
+                    .orElse(true)) {
+                pods.add(indexedPod(progress.job(), index, replaced));
+            }
         }
-        return new JobPlan(List.of(), pods, pauseEnds.stream().min(Comparator.naturalOrder()));
+        return new JobPlan(List.of(), pods);
     }
 
     private static ObjectNode pod(KubeObject job) {

@@ -1,7 +1,9 @@
 package io.leme.controllers.job;
 
 import io.leme.controllers.informer.ApiFields;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
 import java.time.Instant;
@@ -90,11 +92,17 @@ record JobPod(KubeObject object, JobSpec spec) {
 
     /// When the last container ended; failing that, when the pod ceased to be ready, was deleted,
     /// or was created.
-    Instant finishedAt() {
-        return containersFinishedAt()
-                .or(() -> object.asPod().ready().since().filter(_ -> !object.asPod().isReady()))
-                .or(this::deletedAt)
-                .orElseGet(object::created);
+    MonotonicTime finishedAt(Deadlines deadlines) {
+        Instant timestamp =
+                containersFinishedAt()
+                        .or(() ->
+                                object.asPod()
+                                        .ready()
+                                        .since()
+                                        .filter(_ -> !object.asPod().isReady()))
+                        .or(this::deletedAt)
+                        .orElseGet(object::created);
+        return deadlines.timeOf(object, timestamp);
     }
 
     private Optional<Instant> containersFinishedAt() {

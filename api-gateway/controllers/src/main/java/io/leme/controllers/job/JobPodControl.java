@@ -9,24 +9,13 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.ObjectMeta;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /// Adopts and deletes the pods of Jobs, and sets and removes their tracking finalizer.
 record JobPodControl(ApiClient client, PodControl control, Informer pods) {
 
     /// The pods of a job. Those that it adopts are tracked from now on.
     List<KubeObject> claim(KubeObject job) {
-        Set<String> orphans =
-                pods.orphans(job.namespace()).stream()
-                        .map(KubeObject::uid)
-                        .collect(Collectors.toSet());
-        List<KubeObject> claimed = new Ownership(client, pods).claim(job);
-        claimed.replaceAll(pod ->
-                orphans.contains(pod.uid()) && !JobPod.isTracked(pod)
-                        ? client.patch(pod, "", finalizerPatch("finalizers"))
-                        : pod);
-        return claimed;
+        return new Ownership(client, pods, List.of(JobPod.FINALIZER)).claim(job);
     }
 
     void delete(KubeObject job, JobPod pod) {
@@ -60,12 +49,11 @@ record JobPodControl(ApiClient client, PodControl control, Informer pods) {
     }
 
     private static ObjectNode removal() {
-        return finalizerPatch("$deleteFromPrimitiveList/finalizers");
-    }
 
-    private static ObjectNode finalizerPatch(String key) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.putObject("metadata").putArray(key).add(JobPod.FINALIZER);
+        patch.putObject("metadata")
+                .putArray("$deleteFromPrimitiveList/finalizers")
+                .add(JobPod.FINALIZER);
         return patch;
     }
 }

@@ -6,14 +6,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.StatusEdits;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -88,13 +89,15 @@ final class JobStatusWriter {
         }
     }
 
-    /// When `activeDeadlineSeconds` ends; empty for a suspended job.
-    Optional<Instant> deadline() {
+    /// Whether `activeDeadlineSeconds` have passed; never for a suspended job.
+    boolean isOverdue(Deadlines deadlines) {
         if (spec.suspended() || spec.activeDeadlineSeconds().isEmpty()) {
-            return Optional.empty();
+            return false;
         }
         long seconds = Math.min(spec.activeDeadlineSeconds().getAsLong(), Integer.MAX_VALUE);
-        return ApiFields.time(status.path(START_TIME)).map(start -> start.plusSeconds(seconds));
+        return ApiFields.time(status.path(START_TIME))
+                .filter(start -> deadlines.hasElapsed(stored, start, Duration.ofSeconds(seconds)))
+                .isPresent();
     }
 
     void recordSuspension() {
@@ -173,7 +176,9 @@ final class JobStatusWriter {
             events.warning(stored, outcome.reason(), outcome.message());
             return;
         }
-        status.put("completionTime", KubernetesTime.seconds(now));
+        // The API refuses an end before the start, which a clock that was ahead may have written.
+        Instant end = ApiFields.time(status.path(START_TIME)).filter(now::isBefore).orElse(now);
+        status.put("completionTime", KubernetesTime.seconds(end));
         write();
         if (progress.succeeded() > spec.completions().orElse(Integer.MAX_VALUE)) {
             events.warning(

@@ -2,9 +2,11 @@ package io.leme.controllers.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -15,11 +17,9 @@ import java.util.stream.Stream;
 
 /// The states of a Job, and the Jobs that a schedule starts.
 final class Jobs {
-    /// Oldest first. Times of the API sort as text.
-    static final Comparator<KubeObject> BY_START =
-            Comparator.<KubeObject, String>comparing(
-                            job -> job.status().path("startTime").asText(""))
-                    .thenComparing(KubeObject::name);
+    /// A time that is further ahead than this was written by a wrong clock, and not just before a
+    /// small correction or by another machine.
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
     static final String COMPLETE = "Complete";
     static final String FAILED = "Failed";
@@ -27,6 +27,23 @@ final class Jobs {
     private static final String BUILT_IN_CONTROLLER = "kubernetes.io/job-controller";
 
     private Jobs() {}
+
+    static boolean isFromWrongClock(Instant time, Instant now) {
+        return time.isAfter(now.plus(MAX_CLOCK_SKEW));
+    }
+
+    /// Oldest first. Jobs from before a correction of the clock are older than the others, and
+    /// those that never started come last, as in Kubernetes.
+    static Comparator<KubeObject> byStart(Instant now) {
+        return Comparator.comparing((KubeObject job) ->
+                        start(job).filter(time -> isFromWrongClock(time, now)).isEmpty())
+                .thenComparing(job -> start(job).orElse(Instant.MAX))
+                .thenComparing(KubeObject::name);
+    }
+
+    private static Optional<Instant> start(KubeObject job) {
+        return ApiFields.time(job.status().path("startTime"));
+    }
 
     /// [#COMPLETE] or [#FAILED]; empty while the job has not finished.
     static Optional<String> finalCondition(KubeObject job) {

@@ -4,16 +4,15 @@ import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps a Job that has just been created from being deleted by a controller. On a real node a pod
 /// takes some seconds, and clients such as Helm rely on that when they start to watch a Job after
-/// creating it. The wait is in wall time, as that of a client is.
+/// creating it. The wait is unscaled, as that of a client is.
 ///
 /// Threads: any.
 final class NewJobs {
@@ -22,14 +21,14 @@ final class NewJobs {
 
     static final Duration SHORTEST_LIFE = Duration.ofSeconds(3);
 
-    private final InstantSource wallTime;
+    private final ControllerContext context;
 
     /// By uid, at most one for each Job.
-    private final Map<String, Instant> keptUntil = new ConcurrentHashMap<>();
+    private final Map<String, MonotonicTime> keptUntil = new ConcurrentHashMap<>();
 
     /// To be called before other listeners of Jobs are registered.
     NewJobs(ControllerContext context) {
-        this.wallTime = context.clock().wallClock();
+        this.context = context;
         context.listen(context.informer(ApiKind.JOB), this::note);
     }
 
@@ -38,14 +37,14 @@ final class NewJobs {
         if (change instanceof Change.Deleted) {
             keptUntil.remove(job.uid());
         } else if (change instanceof Change.Added && job.annotation(SCHEDULED).isEmpty()) {
-            keptUntil.put(job.uid(), wallTime.instant().plus(SHORTEST_LIFE));
+            keptUntil.put(job.uid(), context.unscaledMonotonic().plus(SHORTEST_LIFE));
         }
     }
 
     /// For how much longer the Job is to stay; empty if it may go.
     Optional<Duration> remaining(KubeObject job) {
         return Optional.ofNullable(keptUntil.get(job.uid()))
-                .map(end -> Duration.between(wallTime.instant(), end))
+                .map(end -> context.unscaledMonotonic().until(end))
                 .filter(Duration::isPositive);
     }
 }

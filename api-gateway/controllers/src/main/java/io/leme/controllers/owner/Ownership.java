@@ -12,7 +12,9 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.IndependentSteps;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,7 +23,12 @@ import java.util.stream.Collectors;
 
 /// Finds the objects of an owner: adopts orphans that match, and releases its objects that no
 /// longer do.
-public record Ownership(ApiClient client, Informer dependents) {
+///
+/// @param finalizers that an object gets in the same write in which it is adopted
+public record Ownership(ApiClient client, Informer dependents, List<String> finalizers) {
+    public Ownership(ApiClient client, Informer dependents) {
+        this(client, dependents, List.of());
+    }
 
     /// Makes a controller sync an owner when one of its objects changes, and when an orphan appears
     /// that it may adopt.
@@ -57,26 +64,28 @@ public record Ownership(ApiClient client, Informer dependents) {
     /// @return the objects that the owner controls afterwards
     public List<KubeObject> claim(KubeObject owner, Predicate<KubeObject> belongs) {
         List<KubeObject> claimed = new ArrayList<>();
+        List<KubeObject> strays = new ArrayList<>();
         for (KubeObject object : dependents.controlledBy(owner)) {
             if (belongs.test(object)) {
                 claimed.add(object);
             } else if (!owner.isTerminating()) {
-                ObjectNode removal = JsonNodeFactory.instance.objectNode().put("$patch", "delete");
-                patch(object, removal.put("uid", owner.uid()));
+                strays.add(object);
             }
         }
+        var requests = new IndependentSteps();
+        ParallelRequests.attempt(requests, strays, stray -> release(owner, stray));
         List<KubeObject> orphans = dependents.orphans(owner.namespace());
         orphans.removeIf(object -> object.isTerminating() || !belongs.test(object));
         if (!orphans.isEmpty() && !owner.isTerminating()) {
             requireAlive(owner);
             Set<NamespacedName> known =
                     claimed.stream().map(KubeObject::key).collect(Collectors.toSet());
-            for (KubeObject orphan : orphans) {
-                if (!known.contains(orphan.key())) {
-                    patch(orphan, owner.reference().asController()).ifPresent(claimed::add);
-                }
-            }
+            orphans.removeIf(orphan -> known.contains(orphan.key()));
+            List<KubeObject> shared = Collections.synchronizedList(claimed);
+            ParallelRequests.attempt(
+                    requests, orphans, orphan -> adopt(owner, orphan).ifPresent(shared::add));
         }
+        requests.finish();
         return claimed;
     }
 
@@ -88,9 +97,18 @@ public record Ownership(ApiClient client, Informer dependents) {
         }
     }
 
-    private Optional<KubeObject> patch(KubeObject object, ObjectNode reference) {
-        ObjectNode patch = reference.objectNode();
-        patch.putObject("metadata").putArray("ownerReferences").add(reference);
-        return client.patchIfPresent(object, "", patch);
+    private Optional<KubeObject> adopt(KubeObject owner, KubeObject orphan) {
+        ObjectNode patch = owner.reference().control(JsonNodeFactory.instance.objectNode());
+        finalizers.forEach(each -> patch.withArray("/metadata/finalizers").add(each));
+        return client.patchIfPresent(orphan, "", patch);
+    }
+
+    private void release(KubeObject owner, KubeObject object) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        patch.withArray("/metadata/ownerReferences")
+                .addObject()
+                .put("$patch", "delete")
+                .put("uid", owner.uid());
+        client.patchIfPresent(object, "", patch);
     }
 }

@@ -71,7 +71,9 @@ public final class RevisionHistory {
 
     /// Deletes the first revisions of a list, so that `keep` remain.
     public void deleteOldest(List<KubeObject> revisions, int keep) {
-        revisions.stream().limit(Math.max(0, revisions.size() - keep)).forEach(client::delete);
+        ParallelRequests.send(
+                revisions.stream().limit(Math.max(0, revisions.size() - keep)).toList(),
+                revision -> ExpiredObjects.delete(client, revision));
     }
 
     private List<KubeObject> claim(KubeObject set) {

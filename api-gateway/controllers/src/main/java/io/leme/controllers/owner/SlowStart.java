@@ -1,16 +1,16 @@
 package io.leme.controllers.owner;
 
+import io.leme.machinery.workqueue.IndependentSteps;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
-/// Makes many requests in parallel batches that double in size, and stops after a batch with a
+/// Creates many pods in parallel batches that double in size, and stops after a batch with a
 /// failure. A quota that refuses all pods then costs one request.
 public final class SlowStart {
-    /// Larger batches gain nothing, since the requests run on this machine's processors.
-    private static final int MAX_BATCH = 32;
 
     private SlowStart() {}
 
@@ -19,30 +19,28 @@ public final class SlowStart {
         int size = 1;
         for (int from = 0;
                 from < items.size();
-                from += size, size = Math.min(2 * size, MAX_BATCH)) {
-            run(items.subList(from, Math.min(items.size(), from + size)), request);
+                from += size, size = Math.min(2 * size, ParallelRequests.MAX_PARALLEL)) {
+            ParallelRequests.send(
+                    items.subList(from, Math.min(items.size(), from + size)), request);
         }
     }
 
-    private static <T> void run(List<T> batch, Consumer<T> request) {
-        if (batch.size() == 1) {
-            request.accept(batch.getFirst());
-            return;
-        }
-        Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (T item : batch) {
-                threads.execute(() -> {
-                    try {
-                        request.accept(item);
-                    } catch (RuntimeException failure) {
-                        failures.add(failure);
-                    }
-                });
-            }
-        }
-        if (!failures.isEmpty()) {
-            throw failures.remove();
-        }
+    /// For pods that differ, so that only some may be refused. After a failure it starts once more
+    /// with the rest, in random order, so that the same ones do not stop each attempt.
+    public static <T> void forEachDistinct(
+            List<T> items, RandomGenerator random, Consumer<T> request) {
+        var requests = new IndependentSteps();
+        var tried = new AtomicInteger();
+        requests.run(() ->
+                forEach(
+                        items,
+                        item -> {
+                            tried.incrementAndGet();
+                            request.accept(item);
+                        }));
+        List<T> rest = new ArrayList<>(items.subList(tried.get(), items.size()));
+        Collections.shuffle(rest, random);
+        requests.run(() -> forEach(rest, request));
+        requests.finish();
     }
 }

@@ -5,8 +5,11 @@ import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.controllers.owner.Ownership;
+import io.leme.controllers.owner.ParallelRequests;
 import io.leme.controllers.owner.PodControl;
+import io.leme.controllers.owner.ScaleDownOrder;
 import io.leme.controllers.owner.SlowStart;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -85,8 +88,7 @@ public final class ReplicaSetController extends ObjectController {
     }
 
     private void report(KubeObject set, ReplicaStatus status, ReplicaPods own) {
-        status.count(own);
-        status.nextAvailable().ifPresent(at -> controller.enqueueAt(set.key(), at));
+        status.count(own, new Deadlines(controller, set.key()));
         client.updateStatus(set, status.toJson());
     }
 
@@ -98,18 +100,23 @@ public final class ReplicaSetController extends ObjectController {
 
     private void delete(KubeObject set, int count, ReplicaPods own) {
         List<KubeObject> active = own.active();
-        SlowStart.forEach(
-                ScaleDownOrder.first(count, active, relatedPods(set, active), context.now()),
+        ParallelRequests.send(
+                ScaleDownOrder.first(
+                        count,
+                        active,
+                        Informer.ignoringUnreadable(() -> relatedPods(set)),
+                        context.now()),
                 pod -> {
                     podControl.delete(set, pod);
                     own.deleted(pod);
                 });
     }
 
-    /// The active pods of all sets with the same controller, such as all pods of a Deployment.
-    private List<KubeObject> relatedPods(KubeObject set, List<KubeObject> active) {
+    /// The active pods of all sets with the same controller, such as all pods of a Deployment. As
+    /// in Kubernetes, a set without a controller has none.
+    private List<KubeObject> relatedPods(KubeObject set) {
         if (set.controller().isEmpty()) {
-            return active;
+            return List.of();
         }
         return objects.in(set.namespace()).stream()
                 .filter(other -> other.controller().equals(set.controller()))

@@ -3,6 +3,7 @@ package io.leme.controllers.replicaset;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.StatusEdits;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelSelector;
@@ -10,7 +11,6 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.Condition;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 
 /// Builds the status of a set at the end of a sync.
 final class ReplicaStatus {
@@ -19,7 +19,6 @@ final class ReplicaStatus {
     private final KubeObject set;
     private final Instant now;
     private final ObjectNode status = JsonNodeFactory.instance.objectNode();
-    private Optional<Instant> nextAvailable = Optional.empty();
 
     ReplicaStatus(KubeObject set, Instant now) {
         this.set = set;
@@ -40,49 +39,27 @@ final class ReplicaStatus {
         }
     }
 
-    void count(ReplicaPods pods) {
+    void count(ReplicaPods pods, Deadlines deadlines) {
         List<KubeObject> active = pods.active();
         var templateLabels = LabelSelector.ofLabels(set.spec().at("/template/metadata/labels"));
-        int minReadySeconds = set.spec().path("minReadySeconds").asInt();
+
         int labeled = 0;
         int ready = 0;
-        int available = 0;
+
         for (KubeObject pod : active) {
             labeled += pod.matches(templateLabels) ? 1 : 0;
-            if (pod.asPod().isReady()) {
-                ready++;
-                available += isAvailable(pod, minReadySeconds) ? 1 : 0;
-            }
+            ready += pod.asPod().isReady() ? 1 : 0;
         }
         status.put("replicas", active.size());
         StatusEdits.putCount(status, "fullyLabeledReplicas", labeled);
         StatusEdits.putCount(status, "readyReplicas", ready);
-        StatusEdits.putCount(status, "availableReplicas", available);
+        StatusEdits.putCount(status, "availableReplicas", deadlines.available(set, active).size());
         if (set.kind().equals(ApiKind.REPLICA_SET)) {
             status.put("terminatingReplicas", pods.terminating());
         }
     }
 
-    /// When the next of the counted pods will have been ready for long enough.
-    Optional<Instant> nextAvailable() {
-        return nextAvailable;
-    }
-
     ObjectNode toJson() {
         return status;
-    }
-
-    private boolean isAvailable(KubeObject readyPod, int minReadySeconds) {
-        if (minReadySeconds == 0) {
-            return true;
-        }
-        Optional<Instant> from = readyPod.asPod().availableAt(minReadySeconds);
-        if (from.isEmpty() || !from.get().isAfter(now)) {
-            return from.isPresent();
-        }
-        if (nextAvailable.isEmpty() || from.get().isBefore(nextAvailable.get())) {
-            nextAvailable = from;
-        }
-        return false;
     }
 }

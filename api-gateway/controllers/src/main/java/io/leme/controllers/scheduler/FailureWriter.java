@@ -6,6 +6,7 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.StatusEdits;
+import io.leme.controllers.owner.ParallelRequests;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -61,8 +62,10 @@ final class FailureWriter {
         controller.enqueue(pod.key());
     }
 
-    void error(KubeObject pod, String message) {
-        unwritten.put(pod.key(), new Failure(pod.uid(), "SchedulerError", message, "", List.of()));
+    void error(KubeObject pod, String message, String nominatedNode) {
+        unwritten.put(
+                pod.key(),
+                new Failure(pod.uid(), "SchedulerError", message, nominatedNode, List.of()));
         controller.enqueue(pod.key());
     }
 
@@ -124,11 +127,15 @@ final class FailureWriter {
             writeStatus(pod, failure);
             String message =
                     "Preempted by pod " + pod.uid() + " on node " + failure.nominatedNode();
-            for (KubeObject victim : failure.victims()) {
-                if (active(victim.key(), victim.uid()).isPresent() && delete(victim)) {
-                    events.normal(victim, "Preempted", message);
-                }
-            }
+            ParallelRequests.send(
+                    failure.victims().stream()
+                            .filter(victim -> active(victim.key(), victim.uid()).isPresent())
+                            .toList(),
+                    victim -> {
+                        if (delete(victim)) {
+                            events.normal(victim, "Preempted", message);
+                        }
+                    });
             context.tryAwaitWrites();
         } catch (ApiException refused) {
             if (refused.is(StatusReason.CONFLICT)) {

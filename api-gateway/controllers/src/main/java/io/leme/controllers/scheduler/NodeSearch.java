@@ -119,7 +119,7 @@ final class NodeSearch {
                         .map(List::of)
                         .orElseGet(() -> feasible(candidates, filters, diagnosis));
         if (!feasible.isEmpty()) {
-            NodeInfo best = ranking.best(pod, feasible, devices);
+            NodeInfo best = Informer.ignoringUnreadable(() -> ranking.best(pod, feasible, devices));
             return new Verdict.Fits(
                     best, volumes.plan(best), devices.flatMap(each -> each.plan(best)));
         }

@@ -14,11 +14,11 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +37,7 @@ final class PodBinder {
     private static final ApiKind BINDING = ApiKind.v1("", "Binding", "bindings");
     private static final int WORKERS = 32;
 
-    /// In wall time, because a provisioner outside this process may be at work.
+    /// In unscaled time, because a provisioner outside this process may be at work.
     private static final Duration VOLUME_TIMEOUT = Duration.ofMinutes(10);
 
     private static final Duration INFORMER_TIMEOUT = Duration.ofSeconds(30);
@@ -60,14 +60,14 @@ final class PodBinder {
     private static final class Assignment {
         final KubeObject pod;
         final VolumePlan plan;
-        final Instant deadline;
+        final MonotonicTime deadline;
 
         /// Opens when the informer shows the pod bound, being deleted or gone.
         final CountDownLatch decided = new CountDownLatch(1);
 
         volatile boolean volumesRequested;
 
-        Assignment(KubeObject pod, VolumePlan plan, Instant deadline) {
+        Assignment(KubeObject pod, VolumePlan plan, MonotonicTime deadline) {
             this.pod = pod;
             this.plan = plan;
             this.deadline = deadline;
@@ -100,7 +100,8 @@ final class PodBinder {
     }
 
     void bind(KubeObject pod, VolumePlan plan) {
-        var assignment = new Assignment(pod, plan, context.wallTime().plus(VOLUME_TIMEOUT));
+        var assignment =
+                new Assignment(pod, plan, context.unscaledMonotonic().plus(VOLUME_TIMEOUT));
         if (!plan.isEmpty()) {
             withClaims.add(assignment);
         }
@@ -141,7 +142,7 @@ final class PodBinder {
             if (isStillWanted(assignment)) {
                 if (!areVolumesReady(assignment)) {
                     controller.enqueueAfterWallTime(
-                            key, Duration.between(context.wallTime(), assignment.deadline));
+                            key, context.unscaledMonotonic().until(assignment.deadline));
                     return;
                 }
                 send(assignment);
@@ -169,7 +170,7 @@ final class PodBinder {
         if (plan.isEmpty()) {
             return true;
         }
-        if (!context.wallTime().isBefore(assignment.deadline)) {
+        if (!context.unscaledMonotonic().isBefore(assignment.deadline)) {
             throw new PlanFailedException("context deadline exceeded");
         }
         if (!assignment.volumesRequested) {

@@ -133,8 +133,8 @@ final class Preemption {
         return node.pods().stream()
                 .filter(other -> other.terminating() && other.priority() < pod.priority())
                 .flatMap(other -> pods.get(other.key()).stream())
-                .anyMatch(other ->
-                        other.condition(StatusEdits.DISRUPTION_TARGET).reason().equals(REASON));
+                .map(other -> other.condition(StatusEdits.DISRUPTION_TARGET))
+                .anyMatch(condition -> condition.isTrue() && condition.reason().equals(REASON));
     }
 
     /// Finds out which pods must leave a node so that a pod passes its filters. Each method undoes
@@ -208,10 +208,12 @@ final class Preemption {
             return guarded;
         }
 
-        /// As in kube-scheduler, a budget with an empty selector protects no pod from preemption.
+        /// As in kube-scheduler, a budget with an empty selector protects no pod from preemption,
+        /// and no budget protects a pod without labels.
         private static boolean chargesFor(KubeObject budget, PodFootprint pod) {
             LabelSelector selector = budget.podSelector();
             return !selector.isEverything()
+                    && !pod.labels().isEmpty()
                     && pod.matches(selector)
                     && !budget.status().path("disruptedPods").has(pod.key().name());
         }

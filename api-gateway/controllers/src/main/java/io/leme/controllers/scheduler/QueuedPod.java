@@ -2,6 +2,7 @@ package io.leme.controllers.scheduler;
 
 import io.leme.controllers.scheduler.filter.Obstacle;
 import io.leme.controllers.scheduler.model.PendingPod;
+import io.leme.machinery.clock.MonotonicTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Set;
@@ -36,8 +37,8 @@ final class QueuedPod {
     /// How many of its attempts have ended in an error.
     int errors;
 
-    /// In wall time; fixed while the pod is backing off.
-    Instant backoffEnd = Instant.MIN;
+    /// In unscaled time; fixed while the pod is backing off.
+    MonotonicTime backoffEnd = MonotonicTime.LONG_AGO;
 
     QueuedPod(PendingPod pod) {
         this.pod = pod;

@@ -17,12 +17,11 @@ import io.leme.controllers.scheduler.volume.VolumeReservations;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.placement.DeviceClaims;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +52,7 @@ public final class Scheduler {
     private final DynamicResources devices;
     private final Informer pods;
     private final Informer nodes;
-    private final InstantSource wallTime;
+    private final ControllerContext context;
     private final PodTracker tracker;
     private final NodeSearch search;
     private final Controller controller;
@@ -68,7 +67,7 @@ public final class Scheduler {
         this.devices = new DynamicResources(context, client, inbox);
         this.pods = context.informer(ApiKind.POD);
         this.nodes = context.informer(ApiKind.NODE);
-        this.wallTime = context.clock().wallClock();
+        this.context = context;
         this.tracker = new PodTracker(model, queue, reservations, hints);
         this.search = new NodeSearch(context, model, storage, reservations, devices);
         this.controller = context.controller("scheduler", 1, _ -> sync());
@@ -97,20 +96,25 @@ public final class Scheduler {
 
     private void sync() {
         for (int i = 0; i < ATTEMPTS_PER_SYNC; i++) {
-            for (Notice notice = inbox.poll(); notice != null; notice = inbox.poll()) {
-                apply(notice);
-            }
-            Instant now = wallTime.instant();
-            QueuedPod next = queue.poll(now);
+            MonotonicTime now = context.unscaledMonotonic();
+            QueuedPod next = Informer.ignoringUnreadable(() -> takeNext(now)).orElse(null);
             if (next == null) {
                 queue.nextBackoffEnd()
-                        .ifPresent(end ->
-                                controller.enqueueAfterWallTime(KEY, Duration.between(now, end)));
+                        .ifPresent(end -> controller.enqueueAfterWallTime(KEY, now.until(end)));
                 return;
             }
             schedule(next);
         }
         wake();
+    }
+
+    /// Applies the changes first. An object that can't be read stays in the model with its last
+    /// state.
+    private Optional<QueuedPod> takeNext(MonotonicTime now) {
+        for (Notice notice = inbox.poll(); notice != null; notice = inbox.poll()) {
+            apply(notice);
+        }
+        return Optional.ofNullable(queue.poll(now));
     }
 
     private void apply(Notice notice) {
@@ -150,7 +154,7 @@ public final class Scheduler {
         Verdict verdict;
         try {
             verdict = search.attempt(queued.pod);
-        } catch (AllocationException failure) {
+        } catch (AllocationException | ApiException failure) {
             fail(queued, String.valueOf(failure.getMessage()));
             return;
         } catch (RuntimeException broken) {
@@ -211,10 +215,18 @@ public final class Scheduler {
         failures.unschedulable(queued.pod.object(), verdict.message(), node, verdict.victims());
     }
 
+    /// A preemptor keeps its nomination. Otherwise new pods would take the room of the victims that
+    /// are gone, and be preempted in each attempt.
     private void fail(QueuedPod queued, String message) {
+        String nominated =
+                queued.preempting
+                        ? model.nomination(queued.pod.key()).map(NodeInfo::name).orElse("")
+                        : "";
         queue.endPreempting(queued);
-        queue.backOff(queued, wallTime.instant());
-        tracker.forget(queued.pod);
-        failures.error(queued.pod.object(), message);
+        queue.backOff(queued, context.unscaledMonotonic());
+        if (nominated.isEmpty()) {
+            tracker.forget(queued.pod);
+        }
+        failures.error(queued.pod.object(), message, nominated);
     }
 }

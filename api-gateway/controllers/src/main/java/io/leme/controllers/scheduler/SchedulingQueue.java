@@ -2,10 +2,10 @@ package io.leme.controllers.scheduler;
 
 import io.leme.controllers.scheduler.filter.Obstacle;
 import io.leme.controllers.scheduler.model.PendingPod;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.workqueue.Backoff;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +39,7 @@ final class SchedulingQueue {
     private final NavigableSet<QueuedPod> waiting = new TreeSet<>(QueuedPod.ORDER);
     private final NavigableSet<QueuedPod> backingOff =
             new TreeSet<>(
-                    Comparator.<QueuedPod, Instant>comparing(queued -> queued.backoffEnd)
+                    Comparator.<QueuedPod, MonotonicTime>comparing(queued -> queued.backoffEnd)
                             .thenComparing(QueuedPod.ORDER));
 
     /// The hints of the present pass over the waiting pods, and those for the next pass.
@@ -89,13 +89,13 @@ final class SchedulingQueue {
         }
     }
 
-    void backOff(QueuedPod queued, Instant now) {
+    void backOff(QueuedPod queued, MonotonicTime now) {
         take(queued);
         queued.backoffEnd = now.plus(PAUSES.after(++queued.errors));
         backingOff.add(queued);
     }
 
-    Optional<Instant> nextBackoffEnd() {
+    Optional<MonotonicTime> nextBackoffEnd() {
         return backingOff.isEmpty() ? Optional.empty() : Optional.of(backingOff.first().backoffEnd);
     }
 
@@ -108,7 +108,7 @@ final class SchedulingQueue {
     }
 
     /// Takes the first pod that is worth an attempt.
-    @Nullable QueuedPod poll(Instant now) {
+    @Nullable QueuedPod poll(MonotonicTime now) {
         while (!backingOff.isEmpty() && !backingOff.first().backoffEnd.isAfter(now)) {
             ready.add(backingOff.removeFirst());
         }

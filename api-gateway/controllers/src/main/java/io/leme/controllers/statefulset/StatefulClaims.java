@@ -8,8 +8,11 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.apiclient.OwnerReference;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.ReclaimPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +54,9 @@ record StatefulClaims(ApiClient client, Informer claims, EventRecorder events) {
         for (KubeObject claim : existing(set, StatefulSet.ordinal(pod)).toList()) {
             List<JsonNode> owners = retention.owners(claim, pod);
             if (!owners.equals(ClaimRetention.references(claim))) {
+                if (!ClaimRetention.references(claim).containsAll(owners)) {
+                    requireCurrent(set.object());
+                }
                 client.update(
                         claim,
                         changed ->
@@ -59,6 +65,16 @@ record StatefulClaims(ApiClient client, Informer claims, EventRecorder events) {
                                         .putArray("ownerReferences")
                                         .addAll(owners));
             }
+        }
+    }
+
+    /// Asks the server before a claim gets an owner with which it will be deleted. The informer may
+    /// not know yet that the set was scaled up, was told to retain, or is orphaning its claims.
+    private void requireCurrent(KubeObject set) {
+        if (client.reread(set)
+                .filter(fresh -> !fresh.isTerminating() && fresh.generation() == set.generation())
+                .isEmpty()) {
+            throw ApiErrors.of(StatusReason.CONFLICT, set + " has just been changed");
         }
     }
 
@@ -82,7 +98,15 @@ record StatefulClaims(ApiClient client, Informer claims, EventRecorder events) {
         return set.claimTemplates()
                 .valueStream()
                 .map(template -> set.claimPrefix(template) + ordinal)
-                .flatMap(name -> claims.get(set.object().namespace(), name).stream());
+                .flatMap(name -> find(new NamespacedName(set.object().namespace(), name)).stream());
+    }
+
+    /// The informer checks this only on the thread of the sync, and pods are created on others.
+    private Optional<KubeObject> find(NamespacedName claim) {
+        if (claims.isUnreadable(claim)) {
+            throw ApiClient.unreadable(ApiKind.VOLUME_CLAIM, claim);
+        }
+        return claims.get(claim);
     }
 
     private void create(StatefulSet set, String pod, ObjectNode claim) {
@@ -109,8 +133,7 @@ record StatefulClaims(ApiClient client, Informer claims, EventRecorder events) {
         if (set.object().spec().at("/selector/matchLabels") instanceof ObjectNode labels) {
             metadata.withObjectProperty("labels").setAll(labels);
         }
-        boolean owned = ClaimRetention.of(set).deleteWithSet() && !metadata.has("ownerReferences");
-        return owned ? set.object().reference().control(claim) : claim;
+        return claim;
     }
 
     /// The `persistentVolumeClaimRetentionPolicy` of a set. It decides who owns a claim; the

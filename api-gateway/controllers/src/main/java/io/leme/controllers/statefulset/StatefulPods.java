@@ -43,8 +43,7 @@ record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claim
         claims.reportForeignControllers(set, ordinal);
     }
 
-    /// Restores the labels of a pod's identity, the claims that a pending pod waits for, and the
-    /// owners of its claims.
+    /// Restores the labels of a pod's identity, and the claims that a pending pod waits for.
     void repair(StatefulSet set, KubeObject pod) {
         long ordinal = StatefulSet.ordinal(pod);
         if (pod.asPod().is(PodPhase.PENDING) && !pod.isTerminating()) {
@@ -55,12 +54,13 @@ record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claim
             putIdentity(patch, set, ordinal);
             request(set, "Update", pod.name(), () -> client.patch(pod, "", patch));
         }
-        claims.applyRetentionPolicy(set, pod);
+        if (!set.mountsClaims(pod)) {
+            failed(set, "Update", pod.name(), "it lacks a claim of the set, and must be deleted");
+        }
     }
 
     void delete(StatefulSet set, KubeObject pod) {
-        // Once the pod is gone, nothing would tell that its claims are to be deleted.
-        claims.applyRetentionPolicy(set, pod);
+
         request(set, "Delete", pod.name(), () -> client.delete(pod));
     }
 

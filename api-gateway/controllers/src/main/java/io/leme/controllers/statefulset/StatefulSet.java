@@ -7,7 +7,7 @@ import io.leme.machinery.view.PodManagementPolicy;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.UpdateStrategy;
 import java.math.RoundingMode;
-import java.time.Instant;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,8 +15,7 @@ import java.util.regex.Pattern;
 ///
 /// @param start the first ordinal
 /// @param ordered whether pods are created and deleted one by one (`OrderedReady`)
-record StatefulSet(
-        KubeObject object, long start, int replicas, boolean ordered, long minReadySeconds) {
+record StatefulSet(KubeObject object, long start, int replicas, boolean ordered) {
     static final String REVISION_LABEL = "controller-revision-hash";
     static final String POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
     static final String INDEX_LABEL = "apps.kubernetes.io/pod-index";
@@ -29,8 +28,7 @@ record StatefulSet(
                 object,
                 spec.at("/ordinals/start").asLong(0),
                 spec.path("replicas").asInt(1),
-                !PodManagementPolicy.PARALLEL.is(spec.path("podManagementPolicy")),
-                spec.path("minReadySeconds").asLong(0));
+                !PodManagementPolicy.PARALLEL.is(spec.path("podManagementPolicy")));
     }
 
     /// The name of the set to which a pod belongs by its name; empty if it ends in no ordinal.
@@ -99,13 +97,11 @@ record StatefulSet(
         return pod.asPod().is(PodPhase.RUNNING) && pod.asPod().isReady();
     }
 
-    /// From when a pod that has ended may be replaced. A node that has rejected or evicted a pod
-    /// may do so with each successor, so it gets at most one a second.
-    static Instant replaceableAt(KubeObject pod) {
-        return pod.status().has("reason") ? pod.created().plusSeconds(1) : Instant.MIN;
-    }
-
-    boolean isAvailable(KubeObject pod, Instant now) {
-        return isRunningAndReady(pod) && pod.asPod().isAvailable(minReadySeconds, now);
+    /// False for an adopted pod that keeps its data elsewhere than its successor would.
+    boolean mountsClaims(KubeObject pod) {
+        List<String> mounted = pod.asPod().claimNames().toList();
+        return claimTemplates()
+                .valueStream()
+                .allMatch(template -> mounted.contains(claimPrefix(template) + ordinal(pod)));
     }
 }

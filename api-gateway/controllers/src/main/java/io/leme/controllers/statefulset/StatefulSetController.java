@@ -6,19 +6,20 @@ import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.StatusEdits;
+import io.leme.controllers.owner.Deadlines;
 import io.leme.controllers.owner.Ownership;
+import io.leme.controllers.owner.ParallelRequests;
 import io.leme.controllers.owner.RevisionHistory;
 import io.leme.controllers.owner.Revisions;
 import io.leme.controllers.owner.SlowStart;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelSelector;
-import java.time.Instant;
-import java.util.Comparator;
+import io.leme.machinery.workqueue.IndependentSteps;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
@@ -58,9 +59,10 @@ public final class StatefulSetController extends ObjectController {
         }
     }
 
-    /// A set may wait until a claim is gone, or is released by a deleted pod.
+    /// A set may wait until a claim is gone, or is released by a deleted pod. A new claim may need
+    /// an owner.
     private void claimChanged(Change change) {
-        if (!(change instanceof Change.Added) && change.affects(KubeObject::controller)) {
+        if (change.affects(StatefulClaims.ClaimRetention::references)) {
             objects.in(change.object().namespace()).stream()
                     .filter(set -> StatefulClaims.isOf(StatefulSet.of(set), change.object()))
                     .forEach(set -> controller.enqueue(set.key()));
@@ -77,57 +79,56 @@ public final class StatefulSetController extends ObjectController {
                         pod ->
                                 pod.matches(selector)
                                         && StatefulSet.parentName(pod).equals(object.name()));
-        Instant now = context.now();
+        var deadlines = new Deadlines(controller, object.key());
+        Set<KubeObject> available = new HashSet<>(deadlines.available(object, pods));
+        available.removeIf(pod -> !StatefulSet.isRunningAndReady(pod));
         if (object.isTerminating()) {
             history.read(object)
-                    .map(revisions -> status(set, revisions, pods, Set.of(), now))
+                    .map(revisions -> status(set, revisions, pods, Set.of(), available))
                     .ifPresent(status -> client.updateStatus(object, status));
             return;
         }
         Revisions revisions = history.record(object);
-        Set<KubeObject> deleted = ConcurrentHashMap.newKeySet();
-        scheduleNextChange(set, pods, now);
-        try {
-            var steps = StatefulSetPlan.of(set, pods, revisions.latest().name(), now);
-            carryOut(steps, set, revisions, deleted);
-        } finally {
-            client.updateStatus(object, status(set, revisions, pods, deleted, now));
-        }
+        var steps =
+                new StatefulSetPlan(set, pods, available, deadlines)
+                        .steps(revisions.latest().name(), context.gateway().features());
+        var requests = new IndependentSteps();
+        Set<KubeObject> deleted = carryOut(steps, set, revisions, requests);
+        client.updateStatus(object, status(set, revisions, pods, deleted, available));
         trimHistory(set, revisions, pods);
+        requests.finish();
     }
 
-    private void carryOut(
+    /// Deletes no pod before its claims have the right owners, because they may go with it, and no
+    /// running pod while new ones are refused.
+    ///
+    /// @return the pods that were deleted
+    private Set<KubeObject> carryOut(
             StatefulSetPlan.Steps steps,
             StatefulSet set,
             Revisions revisions,
-            Set<KubeObject> deleted) {
-        Consumer<KubeObject> delete =
-                pod -> {
-                    podWrites.delete(set, pod);
-                    deleted.add(pod);
-                };
+            IndependentSteps requests) {
         KubeObject current = currentRevision(set, revisions);
-        SlowStart.forEach(steps.deleteEnded(), delete);
-        steps.repair().forEach(pod -> podWrites.repair(set, pod));
-        SlowStart.forEach(
-                steps.create(),
+        Consumer<Long> create =
                 ordinal ->
                         podWrites.create(
                                 set,
                                 ordinal,
-                                set.staysCurrent(ordinal) ? current : revisions.latest()));
-        SlowStart.forEach(steps.delete(), delete);
-    }
-
-    private void scheduleNextChange(StatefulSet set, List<KubeObject> pods, Instant now) {
-        pods.stream()
-                .map(pod ->
-                        pod.asPod().isTerminal()
-                                ? StatefulSet.replaceableAt(pod)
-                                : pod.asPod().availableAt(set.minReadySeconds()).orElse(now))
-                .filter(now::isBefore)
-                .min(Comparator.naturalOrder())
-                .ifPresent(at -> controller.enqueueAt(set.object().key(), at));
+                                set.staysCurrent(ordinal) ? current : revisions.latest());
+        List<KubeObject> prepared =
+                ParallelRequests.attempt(
+                        requests,
+                        steps.retain(),
+                        pod -> podWrites.claims().applyRetentionPolicy(set, pod));
+        List<KubeObject> leaving = new ArrayList<>(steps.deleteEnded());
+        requests.run(() -> {
+            SlowStart.forEachDistinct(steps.create(), context.random(), create);
+            leaving.addAll(steps.delete());
+        });
+        leaving.retainAll(Set.copyOf(prepared));
+        ParallelRequests.attempt(requests, steps.repair(), pod -> podWrites.repair(set, pod));
+        return Set.copyOf(
+                ParallelRequests.attempt(requests, leaving, pod -> podWrites.delete(set, pod)));
     }
 
     /// Revisions that are in use do not count against the limit.
@@ -146,7 +147,7 @@ public final class StatefulSetController extends ObjectController {
             Revisions revisions,
             List<KubeObject> pods,
             Set<KubeObject> deleted,
-            Instant now) {
+            Set<KubeObject> available) {
         List<KubeObject> staying =
                 pods.stream()
                         .filter(pod -> !pod.isTerminating() && !deleted.contains(pod))
@@ -168,9 +169,7 @@ public final class StatefulSetController extends ObjectController {
         status.put("currentRevision", current).put("updateRevision", update);
         status.put("collisionCount", revisions.collisionCount());
         StatusEdits.keepConditions(status, set.object());
-        return status.put(
-                "availableReplicas",
-                pods.stream().filter(pod -> set.isAvailable(pod, now)).count());
+        return status.put("availableReplicas", available.size());
     }
 
     private static KubeObject currentRevision(StatefulSet set, Revisions revisions) {

@@ -11,12 +11,16 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AutoscalerControllerTest extends ClusterFixture {
     private static final ApiKind AUTOSCALER = ApiKind.AUTOSCALER;
@@ -98,6 +102,30 @@ class AutoscalerControllerTest extends ClusterFixture {
         advanceSeconds(1);
         assertThat(replicas()).isEqualTo(1);
         assertThat(reasons()).endsWith("TooFewReplicas");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {365, -365})
+    void aStepOfTheClockDoesNotMoveTheWindow(int days) {
+        createTarget(2, "0");
+        autoscale("", HALF_CPU);
+
+        stepTimeOfDay(Duration.ofDays(days));
+        advanceSeconds(299);
+        assertThat(replicas()).isEqualTo(2);
+        advanceSeconds(1);
+        assertThat(replicas()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "2, 4", "3, 4", "4, 4"})
+    void idlePodsAreNotRemovedWhileHalfOrMoreHaveNoMetrics(int missing, int expected) {
+        createTarget(4, "0");
+        names(POD).stream().limit(missing).forEach(usage::remove);
+
+        autoscale(NO_WINDOW, HALF_CPU);
+
+        assertThat(replicas()).isEqualTo(expected);
     }
 
     @Test

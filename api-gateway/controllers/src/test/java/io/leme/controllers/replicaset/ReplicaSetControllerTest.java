@@ -140,11 +140,20 @@ class ReplicaSetControllerTest extends ClusterFixture {
     }
 
     @Test
-    void podsThatShareANodeAreDeletedFirst() {
+    void podsOfADeploymentThatShareANodeAreDeletedFirst() {
         List<String> pods = List.of("a", "b", "c", "d", "e", "f");
         pods.forEach(name -> createPod(name, "app: web"));
         pods.forEach(name -> bind(name, name.equals("d") ? "c" : name));
-        createSet(5);
+        createSet(6);
+        patch(
+                SET,
+                "web",
+                """
+                metadata:
+                  ownerReferences:
+                  - {apiVersion: apps/v1, kind: Deployment, name: web, uid: u, controller: true}
+                spec: {replicas: 5}
+                """);
 
         assertThat(activePods()).hasSize(5).contains("a", "b", "e", "f");
     }

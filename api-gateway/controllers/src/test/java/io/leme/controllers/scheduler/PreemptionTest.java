@@ -150,8 +150,7 @@ class PreemptionTest extends SchedulerFixture {
             }
         });
         pod("urgent", "priority: 9");
-        assertThat(nominated("urgent")).isEmpty();
-
+        assertThat(nominated("urgent")).isEqualTo("a");
         intercept(_ -> {});
         advanceSeconds(1);
 

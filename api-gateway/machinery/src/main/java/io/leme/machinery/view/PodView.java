@@ -84,18 +84,4 @@ public record PodView(JsonNode tree) {
     public boolean isReady() {
         return ready().isTrue();
     }
-
-    /// From when a ready pod counts as available; empty if it is not ready.
-    public Optional<Instant> availableAt(long minReadySeconds) {
-        if (!isReady()) {
-            return Optional.empty();
-        }
-        return minReadySeconds == 0
-                ? Optional.of(Instant.MIN)
-                : ready().since().map(since -> since.plusSeconds(minReadySeconds));
-    }
-
-    public boolean isAvailable(long minReadySeconds, Instant now) {
-        return availableAt(minReadySeconds).filter(at -> !at.isAfter(now)).isPresent();
-    }
 }

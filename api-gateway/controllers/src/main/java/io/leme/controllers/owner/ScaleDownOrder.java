@@ -1,4 +1,4 @@
-package io.leme.controllers.replicaset;
+package io.leme.controllers.owner;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
@@ -14,19 +14,34 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/// Chooses the pods to delete when a set has too many, by the criteria of Kubernetes.
-final class ScaleDownOrder {
+/// Chooses the pods to delete when a ReplicaSet or a Job has too many, by the criteria of
+/// Kubernetes.
+public final class ScaleDownOrder {
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
 
-    private static final Comparator<Candidate> ORDER =
+    private static final Comparator<Candidate> BY_PROGRESS =
             Comparator.comparing(Candidate::scheduled)
                     .thenComparingInt(Candidate::phaseRank)
-                    .thenComparing(Candidate::ready)
+                    .thenComparing(Candidate::ready);
+
+    private static final Comparator<Candidate> BY_RESTARTS =
+            Comparator.comparingInt(Candidate::restarts)
+                    .thenComparingInt(Candidate::sidecarRestarts)
+                    .reversed();
+
+    private static final Comparator<Candidate> OF_JOB =
+            BY_PROGRESS
+                    .thenComparing(Candidate::readySince, Comparator.reverseOrder())
+                    .thenComparing(BY_RESTARTS)
+                    .thenComparing(
+                            candidate -> candidate.pod().created(), Comparator.reverseOrder());
+
+    private static final Comparator<Candidate> OF_SET =
+            BY_PROGRESS
                     .thenComparingInt(Candidate::cost)
                     .thenComparingInt(candidate -> -candidate.relatedOnNode())
                     .thenComparingInt(Candidate::readyAgeRank)
-                    .thenComparingInt(candidate -> -candidate.restarts())
-                    .thenComparingInt(candidate -> -candidate.sidecarRestarts())
+                    .thenComparing(BY_RESTARTS)
                     .thenComparingInt(Candidate::ageRank)
                     .thenComparing(candidate -> candidate.pod().uid());
 
@@ -40,13 +55,25 @@ final class ScaleDownOrder {
             boolean ready,
             int cost,
             int relatedOnNode,
+            Instant readySince,
             int readyAgeRank,
             int restarts,
             int sidecarRestarts,
             int ageRank) {}
 
+    /// All pods of a Job, the first to go first.
+    public static List<KubeObject> ofJob(List<KubeObject> pods, Instant now) {
+        return pods.stream()
+                .map(pod -> candidate(pod, 0, now))
+                .sorted(OF_JOB)
+                .map(Candidate::pod)
+                .toList();
+    }
+
+    /// The pods of a set that go first.
+    ///
     /// @param related the pods that should stay spread over the nodes
-    static List<KubeObject> first(
+    public static List<KubeObject> first(
             int count, List<KubeObject> pods, List<KubeObject> related, Instant now) {
         if (count >= pods.size()) {
             return pods;
@@ -55,7 +82,7 @@ final class ScaleDownOrder {
         related.forEach(pod -> perNode.merge(pod.asPod().nodeName(), 1, Integer::sum));
         return pods.stream()
                 .map(pod -> candidate(pod, perNode.getOrDefault(pod.asPod().nodeName(), 0), now))
-                .sorted(ORDER)
+                .sorted(OF_SET)
                 .limit(count)
                 .map(Candidate::pod)
                 .toList();
@@ -64,7 +91,7 @@ final class ScaleDownOrder {
     private static Candidate candidate(KubeObject pod, int relatedOnNode, Instant now) {
         PodView view = pod.asPod();
         boolean ready = view.isReady();
-        Instant readySince = ready ? view.ready().since().orElse(now) : now;
+        Instant readySince = ready ? view.ready().since().orElse(Instant.MAX) : now;
         return new Candidate(
                 pod,
                 view.isScheduled(),
@@ -72,6 +99,7 @@ final class ScaleDownOrder {
                 ready,
                 pod.annotation(DELETION_COST).map(ScaleDownOrder::cost).orElse(0),
                 relatedOnNode,
+                readySince,
                 ageRank(readySince, now),
                 mostRestarts(pod.status().path("containerStatuses").valueStream()),
                 mostRestarts(sidecarStatuses(pod)),
@@ -89,8 +117,11 @@ final class ScaleDownOrder {
     /// The binary logarithm of the age in nanoseconds. Pods of similar age rank alike, so that a
     /// scale-down does not simply undo the latest scale-up.
     private static int ageRank(Instant since, Instant now) {
+        if (since.isAfter(now)) {
+            return -1;
+        }
         long nanos = TimeUnit.NANOSECONDS.convert(Duration.between(since, now));
-        return Long.SIZE - Long.numberOfLeadingZeros(Math.max(0, nanos));
+        return Long.SIZE - Long.numberOfLeadingZeros(nanos);
     }
 
     private static Stream<JsonNode> sidecarStatuses(KubeObject pod) {

@@ -1,0 +1,145 @@
+package io.leme.controllers.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.Refusals;
+import io.leme.controllers.replicaset.ReplicaSetController;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.ApiRequest;
+import io.leme.machinery.apiclient.KubeObject;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Deployments and their ReplicaSets with refused requests and a wrong clock.
+class DeploymentFaultsTest extends ClusterFixture {
+    @BeforeEach
+    void start() {
+        run(ReplicaSetController::register);
+        run(DeploymentController::register);
+    }
+
+    @Test
+    void aPodWhoseDeletionIsRefusedHoldsUpNoOther() {
+        deploy("replicas: 4");
+        List<String> pods = names(ApiKind.POD);
+        pods.subList(1, 4).forEach(pod -> setReady(pod, true));
+        intercept(Refusals.of(ApiRequest.Delete.class, ApiKind.POD, pods.getFirst()));
+
+        change("replicas: 1");
+
+        assertThat(names(ApiKind.POD)).hasSize(2).contains(pods.getFirst());
+    }
+
+    @Test
+    void anOrphanWhoseAdoptionIsRefusedHoldsUpNoOtherAndIsNotReplaced() {
+        for (String name : List.of("first", "second")) {
+            create(
+                    ApiKind.POD,
+                    """
+                    metadata: {name: %s, labels: {app: web}}
+                    spec: {containers: [{name: c, image: v1}]}
+                    """
+                            .formatted(name));
+        }
+        intercept(Refusals.of(ApiRequest.Patch.class, ApiKind.POD, "first"));
+
+        createOwner(ApiKind.REPLICA_SET, "replicas: 2");
+
+        assertThat(list(ApiKind.POD))
+                .map(pod -> pod.controller().isPresent())
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void anOldRevisionWhoseDeletionIsRefusedHoldsUpNeitherOthersNorTheStatus() {
+        deploy("replicas: 0, revisionHistoryLimit: 0");
+        intercept(
+                Refusals.of(
+                        ApiRequest.Delete.class,
+                        ApiKind.REPLICA_SET,
+                        names(ApiKind.REPLICA_SET).getFirst()));
+
+        setImage("v2");
+        setImage("v3");
+
+        assertThat(names(ApiKind.REPLICA_SET)).hasSize(2);
+        assertThat(web().status().path("observedGeneration").asLong())
+                .isEqualTo(web().generation());
+    }
+
+    @Test
+    void anOldRevisionKeepsItsFinalizerOrphan() {
+        deploy("replicas: 0, revisionHistoryLimit: 0");
+        String old = names(ApiKind.REPLICA_SET).getFirst();
+        patch(ApiKind.REPLICA_SET, old, "metadata: {finalizers: [orphan]}");
+
+        setImage("v2");
+
+        assertThat(get(ApiKind.REPLICA_SET, old).isTerminating()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Pending, 1", "Unknown, 1", "Running, 1", "Failed, 2", "Succeeded, 2"})
+    void recreateWaitsUntilTheOldPodHasEnded(String phase, int revisions) {
+        deploy("strategy: {type: Recreate}");
+        String old = names(ApiKind.POD).getFirst();
+        bind(old, "n");
+        setImage("v2");
+
+        patchStatus(ApiKind.POD, old, "phase: " + phase);
+
+        assertThat(names(ApiKind.REPLICA_SET)).hasSize(revisions);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {365, -365})
+    void aStepOfTheClockMovesNeitherAvailabilityNorTheProgressDeadline(int days) {
+        deploy("replicas: 2, minReadySeconds: 10, progressDeadlineSeconds: 20");
+        setReady(names(ApiKind.POD).getFirst(), true);
+
+        stepTimeOfDay(Duration.ofDays(days));
+        advanceSeconds(9);
+        assertThat(web().status().path("availableReplicas").asInt()).isZero();
+        advanceSeconds(1);
+        assertThat(web().status().path("availableReplicas").asInt()).isOne();
+
+        stepTimeOfDay(Duration.ofDays(days));
+        advanceSeconds(19);
+        assertThat(web().condition("Progressing").isTrue()).isTrue();
+        advanceSeconds(1);
+        assertThat(web().condition("Progressing").isTrue()).isFalse();
+    }
+
+    private void deploy(String spec) {
+        createOwner(ApiKind.DEPLOYMENT, spec);
+    }
+
+    private void createOwner(ApiKind kind, String spec) {
+        create(
+                kind,
+                """
+                metadata: {name: web}
+                spec: {%s, selector: {matchLabels: {app: web}}, template:
+                  {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: v1}]}}}
+                """
+                        .formatted(spec));
+    }
+
+    private void change(String spec) {
+        patch(ApiKind.DEPLOYMENT, "web", "spec: {" + spec + "}");
+    }
+
+    private void setImage(String image) {
+        change("template: {spec: {containers: [{name: c, image: " + image + "}]}}");
+    }
+
+    private KubeObject web() {
+        return get(ApiKind.DEPLOYMENT, "web");
+    }
+}
