@@ -19,6 +19,7 @@
   <allow pkg="io.leme.simulation.config"/>
   <allow pkg="io.leme.controllers.config"/>
   <allow pkg="io.leme.controllers.informer"/>
+  <allow pkg="io.leme.controllers.ipam"/>
   <allow pkg="io.leme.controllers" local-only="true"/>
   <allow pkg="io.leme.simulation" local-only="true"/>
 

@@ -1,5 +1,6 @@
 package io.leme.gateway.config;
 
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.IdentityFiles;
 import java.net.InetSocketAddress;
 import java.util.Set;

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /// Keeps the address and the CA of the gateway in `kube-public/cluster-info`, where `kubeadm join`
 /// looks for them. A `cluster-info` without the annotation of this controller is left as it is.
-record ClusterInfoPublisher(
+public record ClusterInfoPublisher(
         Informer configMaps, Informer services, Informer endpoints, ApiClient client) {
     static final NamespacedName KEY = new NamespacedName("kube-public", "cluster-info");
     static final String ROOT_CA = "kube-root-ca.crt";
@@ -35,7 +35,7 @@ record ClusterInfoPublisher(
                 certificate-authority-data: AUTHORITY
             """;
 
-    static void register(ControllerContext context) {
+    public static void register(ControllerContext context) {
         var self =
                 new ClusterInfoPublisher(
                         context.informer(ApiKind.CONFIG_MAP),

@@ -14,7 +14,7 @@ import java.util.Optional;
 ///
 /// It does so only while `kube-system/kubeadm-config` is absent, and creates that last. So an
 /// interrupted run is repeated, and a right that an administrator has withdrawn does not come back.
-record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork> podSubnet) {
+public record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork> podSubnet) {
     /// An administrator, because Kubernetes has no role for what kubeadm does.
     static final String INSTALLER = "system:leme:kubeadm-init";
 
@@ -54,7 +54,7 @@ record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork>
 
     private record Subject(String kind, String name) {}
 
-    static void register(ControllerContext context, Optional<IpNetwork> podSubnet) {
+    public static void register(ControllerContext context, Optional<IpNetwork> podSubnet) {
         var self =
                 new KubeadmObjects(
                         context.informer(ApiKind.CONFIG_MAP),

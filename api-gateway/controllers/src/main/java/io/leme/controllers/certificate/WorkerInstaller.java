@@ -35,6 +35,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Does what `kubeadm init` does for real nodes. Each machine creates a bootstrap token at its
 /// start. The one that takes over the controllers publishes its endpoint and the CAs, and installs
@@ -46,6 +48,7 @@ import java.util.stream.Stream;
 /// The steps are retried in the background, because a webhook that refuses them may need this
 /// control plane to recover.
 public final class WorkerInstaller {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerInstaller.class);
     private static final String SYSTEM = "kube-system";
     private static final NamespacedName MARKER = system("leme-add-ons");
     private static final String TOKEN_LABEL = "leme.io/printed-token";
@@ -140,6 +143,32 @@ public final class WorkerInstaller {
                 .filter(seconds -> seconds.matches("0*[1-9][0-9]*"))
                 .ifPresent(_ -> found.add("a clock that is ahead"));
         return found;
+    }
+
+    /// These settings with the pod network for which the add-ons were installed, if they were.
+    public static WorkerSettings withInstalledNetwork(
+            ControllerContext context, WorkerSettings settings) {
+        ApiClient client = context.administrator(KubeadmObjects.INSTALLER);
+        return client.find(ApiKind.CONFIG_MAP, MARKER)
+                .flatMap(_ -> client.find(ApiKind.CONFIG_MAP, system("kubeadm-config")))
+                .map(config -> settings.withClusterCidr(podSubnet(config)))
+                .orElse(settings);
+    }
+
+    /// Empty for a text that can't be used, because a node keeps a wrong range for good.
+    private static Optional<IpNetwork> podSubnet(KubeObject config) {
+        try {
+            String text = config.tree().at(data(KubeadmObjects.CONFIG_KEY)).asText();
+            return IpNetwork.parse(
+                            parse(config.name(), text)
+                                    .path("networking")
+                                    .path("podSubnet")
+                                    .asText())
+                    .filter(network -> network.address().family() == 4);
+        } catch (UncheckedIOException invalid) {
+            LOG.warn("Nodes get no pod range without --cluster-cidr: {}", invalid.getMessage());
+            return Optional.empty();
+        }
     }
 
     private static Stream<KubeObject> all(ApiClient client, ApiKind kind) {

@@ -13,12 +13,14 @@ import java.util.OptionalInt;
 /// @param clusterCidr of which each node gets a part; empty to give nodes none
 /// @param imageRepository of the add-ons
 /// @param tokenTtl lifetime of the bootstrap token that a start creates
+/// @param disableForceDetachOnTimeout as the flag of kube-controller-manager
 public record WorkerSettings(
         String address,
         Optional<Endpoint> endpoint,
         Optional<IpNetwork> clusterCidr,
         String imageRepository,
-        Duration tokenTtl) {
+        Duration tokenTtl,
+        boolean disableForceDetachOnTimeout) {
     /// That of kubeadm.
     public static final String DEFAULT_IMAGE_REPOSITORY = "registry.k8s.io";
 
@@ -26,6 +28,11 @@ public record WorkerSettings(
     ///
     /// @param port empty for that of the gateway
     public record Endpoint(String host, OptionalInt port) {}
+
+    public WorkerSettings withClusterCidr(Optional<IpNetwork> network) {
+        return new WorkerSettings(
+                address, endpoint, network, imageRepository, tokenTtl, disableForceDetachOnTimeout);
+    }
 
     /// The `HOST:PORT` that nodes connect to.
     public String nodeEndpoint(int gatewayPort) {

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.controllers.ClusterFixture;
+import io.leme.controllers.ControllerSet;
 import io.leme.controllers.config.JoinCredentials;
 import io.leme.controllers.config.WorkerSettings;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.pki.PemFiles;
@@ -18,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -195,7 +198,12 @@ class JoinObjectsTest extends ClusterFixture {
     private ControllerContext lead(String address, Optional<WorkerSettings.Endpoint> balancer) {
         var settings =
                 new WorkerSettings(
-                        address, balancer, Optional.empty(), "images.test", Duration.ofHours(1));
+                        address,
+                        balancer,
+                        Optional.empty(),
+                        "images.test",
+                        Duration.ofHours(1),
+                        false);
         Path authorities = authorityIn(folder);
         var join =
                 JoinCredentials.create(
@@ -210,9 +218,12 @@ class JoinObjectsTest extends ClusterFixture {
     }
 
     private ControllerContext start() {
-        return run(context ->
-                CertificateControllers.register(
-                        context, Optional.empty(), IpNetwork.parse("10.244.0.0/16")));
+        return run(context -> {
+            ControllerSet.issuers(Optional.empty(), Optional.empty())
+                    .register(context, EnumSet.allOf(BuiltInController.class));
+            ClusterInfoPublisher.register(context);
+            KubeadmObjects.register(context, IpNetwork.parse("10.244.0.0/16"));
+        });
     }
 
     private void publishGateway() {

@@ -15,6 +15,7 @@ import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.server.BackupImport;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,10 +54,10 @@ public final class EmbeddedStore {
         }
     }
 
-    /// Whether a member has ever claimed the directory of the store.
-    static boolean existsIn(UpDataDirectory data) {
+    /// Whether a member has ever claimed this directory.
+    static boolean existsIn(Path directory) {
         try {
-            return MemberDirectory.owner(data.store()).isPresent();
+            return MemberDirectory.owner(directory).isPresent();
         } catch (InvalidSettingsException damaged) {
             throw new StartupException(String.join("; ", damaged.problems()), damaged);
         }
@@ -174,7 +175,7 @@ public final class EmbeddedStore {
         if (machine.address().isEmpty()) {
             // No other member needs old entries, and a start reads all that are kept.
             flags.add("--snapshot-catchup-entries=0");
-        } else if (!existsIn(settings.data())) {
+        } else if (!existsIn(settings.data().store())) {
             // Ids follow from token and address. A first machine that has lost all but its keys
             // must not get its old ones, or its former peers would mix their log with its new one.
             flags.add("--initial-cluster-token=" + UUID.randomUUID());

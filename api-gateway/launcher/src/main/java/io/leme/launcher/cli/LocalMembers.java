@@ -62,6 +62,15 @@ final class LocalMembers implements AutoCloseable {
         return wanted;
     }
 
+    /// Whether a majority has its data. The others could otherwise elect an empty member.
+    static boolean existIn(UpDataDirectory data) throws IOException {
+        int count = savedPorts(data).size();
+        return IntStream.range(0, count)
+                        .filter(i -> EmbeddedStore.existsIn(data.members().resolve(name(i))))
+                        .count()
+                > count / 2;
+    }
+
     /// Waits for the members of a killed run, which keep their ports while they stop.
     static void awaitOrphans(UpDataDirectory data) throws IOException {
         int count = savedPorts(data).size();

@@ -30,7 +30,7 @@ public record StandaloneGateway(PrintStream out, PrintStream progressTo) {
             closer.add(server);
             String address = AdvertisedAddress.url(settings.host(), server.address().getPort());
             PeriodicTask.Task renewal = () -> credentials.renew(address);
-            closer.add(PeriodicTask.start("key-renewal", UpCertificates.RENEWAL, renewal));
+            closer.add(KeyRenewal.start(renewal));
             systemd.status("reading from the store");
             server.serve();
             // Scripts take a new kubeconfig as the sign that requests are served.

@@ -10,7 +10,6 @@ import io.leme.machinery.pki.PkiDirectory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -44,9 +43,6 @@ public record UpCertificates(
 
     /// The only common name that the peer port accepts.
     static final String PEER_NAME = "leme-peer";
-
-    /// Interval at which a running process renews certificates that expire soon.
-    static final Duration RENEWAL = Duration.ofDays(1);
 
     static final String MASTERS = "system:masters";
 

@@ -4,9 +4,7 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.StandardInput;
 import io.leme.common.process.SystemdNotifier;
-import io.leme.controllers.config.ControlPlaneMachine;
 import io.leme.controllers.config.JoinCredentials;
-import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
@@ -17,10 +15,8 @@ import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
-import io.leme.gateway.server.StartupException;
 import io.leme.launcher.cluster.SimulatedCluster;
 import io.leme.launcher.cluster.SimulationApi;
-import io.leme.launcher.cluster.WorkerCluster;
 import io.leme.launcher.flag.JoinOptions;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
@@ -31,8 +27,6 @@ import io.leme.launcher.machine.MachineContext;
 import io.leme.launcher.machine.MachineFiles;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.store.MemoryDirectory;
 import io.leme.store.StoreServer;
@@ -49,7 +43,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
@@ -57,7 +50,7 @@ import org.slf4j.LoggerFactory;
 /// `leme up`: runs a store and the gateway until it is stopped.
 public final class UpCommand implements CommandRunner.Command {
     /// How long the start waits for the nodes and for work that is left from the last run.
-    private static final Duration NODES_WAIT = Duration.ofSeconds(10);
+    static final Duration NODES_WAIT = Duration.ofSeconds(10);
 
     private final PrintStream out;
     private final PrintStream progressTo;
@@ -113,7 +106,7 @@ public final class UpCommand implements CommandRunner.Command {
             }
         }
         if (!UpDataDirectory.isUnused(line)) {
-            files.saved().ifPresent(saved -> saved.flags().addTo(line));
+            files.flags().ifPresent(flags -> flags.addTo(line));
         }
     }
 
@@ -150,13 +143,13 @@ public final class UpCommand implements CommandRunner.Command {
                             new SecureRandom());
             gateway.add(afterGateway.add(new ClusterRoutes(machine)).routes());
             var endpoints = new UpEndpoints(String.join(",", store.urls()), url(settings, port));
-            closer.add(PeriodicTask.start("key-renewal", UpCertificates.RENEWAL, generated::renew));
+            closer.add(KeyRenewal.start(generated::renew));
             owner.accept(closer);
             Optional<JoinCredentials> join = Optional.empty();
             if (settings.follows()) {
                 closer.add(new GatewayRestarter(gateway, store.embedded().orElseThrow())).serve();
             } else if (settings.workers().isPresent()) {
-                join = Optional.of(serveWorkers(gateway, settings, keys));
+                join = Optional.of(UpWorkers.serve(gateway, settings, keys));
             } else {
                 serve(gateway, settings, progress);
             }
@@ -199,7 +192,11 @@ public final class UpCommand implements CommandRunner.Command {
     private static List<String> claim(UpSettings settings, Closer closer) throws IOException {
         AtomicFiles.createFolder(settings.data().root());
         closer.add(DirectoryLock.acquire(settings.data().lock()));
-        List<String> peers = MachineCheck.run(settings, EmbeddedStore.existsIn(settings.data()));
+        List<String> peers =
+                MachineCheck.run(settings, EmbeddedStore.existsIn(settings.data().store()));
+        if (peers.isEmpty()) {
+            UpWorkers.requireNothingLost(settings.data());
+        }
         LocalMembers.awaitOrphans(settings.data());
         PortCheck.require(
                 flag -> flag.equals("--secure-port") ? settings.gateway().host() : settings.host(),
@@ -220,43 +217,9 @@ public final class UpCommand implements CommandRunner.Command {
         IdentityFiles signer = SignerKeys.in(settings.data().keys()).authority();
         SimulationSettings simulation = settings.cluster().get().withSigner(signer);
         SimulatedCluster cluster = SimulatedCluster.servedBy(gateway, simulation);
-        cluster.start(simulation);
+        cluster.start(simulation, settings.controllers());
         progress.stage("starting the nodes");
         cluster.components().awaitIdle(NODES_WAIT);
-    }
-
-    static JoinCredentials serveWorkers(
-            GatewayServer gateway, UpSettings settings, UpCertificates keys)
-            throws IOException, InterruptedException {
-        UpDataDirectory data = settings.data();
-        WorkerSettings workers = settings.workers().orElseThrow();
-        WorkerCluster cluster = WorkerCluster.servedBy(gateway);
-        if (!Files.exists(data.workersMarker())) {
-            List<String> simulated = cluster.components().simulatedState();
-            if (!simulated.isEmpty()) {
-                throw new StartupException(
-                        "--workers: the cluster in %s has %s; name a new --data-dir"
-                                .formatted(data.root(), String.join(" and ", simulated)));
-            }
-        }
-        if (data.workersMarker().toFile().length() == 0) {
-            AtomicFiles.writePublic(data.workersMarker(), UUID.randomUUID().toString());
-        }
-        var machine =
-                new ControlPlaneMachine(
-                        Files.readString(data.workersMarker()),
-                        keys.authority(),
-                        SignerKeys.in(data.keys()).authority(),
-                        keys.serviceAccounts().certificate());
-        var join =
-                JoinCredentials.create(
-                        workers.nodeEndpoint(gateway.address().getPort()),
-                        PemFiles.certificates(keys.authority()).getFirst(),
-                        Clock.systemUTC().instant().plus(workers.tokenTtl()),
-                        new SecureRandom());
-        cluster.start(workers, machine, join);
-        cluster.components().awaitIdle(NODES_WAIT);
-        return join;
     }
 
     private static Map<String, Integer> ports(UpSettings settings) {

@@ -110,7 +110,7 @@ final class WarmUp implements AutoCloseable {
                                         settings, generated, UpStore.of(store, settings, keys)),
                                 schemas));
         if (workers) {
-            UpCommand.serveWorkers(gateway, settings, keys);
+            UpWorkers.serve(gateway, settings, keys);
         } else {
             gateway.serve();
         }

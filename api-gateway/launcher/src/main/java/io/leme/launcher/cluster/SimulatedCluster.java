@@ -1,10 +1,6 @@
 package io.leme.launcher.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.config.DeviceMatcher;
-import io.leme.controllers.config.GatewayFacilities;
 import io.leme.gateway.admission.AdmissionPlugin;
-import io.leme.gateway.cel.DeviceSelectors;
 import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.inprocess.ServedApi;
@@ -14,6 +10,7 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.server.snapshot.ResetParticipant;
 import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.clock.ClusterClock;
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.simulation.ClusterComponents;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
@@ -26,7 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /// The simulated cluster, as an extension of a gateway in the same process.
 public record SimulatedCluster(
@@ -47,7 +44,7 @@ public record SimulatedCluster(
     private static SimulatedCluster attach(
             ServedApi api, ClusterClock clock, SimulationSettings settings) {
         ClusterComponents.restoreTime(api, clock);
-        ClusterComponents components = components(api, clock);
+        var components = new ClusterComponents(WorkerCluster.manager(api, clock));
         var seal = LocalPortSeal.of(settings);
         LocalPorts localPorts = components.localPorts(seal);
         return new SimulatedCluster(
@@ -58,15 +55,10 @@ public record SimulatedCluster(
                 new LocalPortPlugin(api.authorizer(), seal));
     }
 
-    static ClusterComponents components(ServedApi api, ClusterClock clock) {
-        var facilities =
-                new GatewayFacilities(api.features(), api.aggregated(), new LazyDeviceMatcher());
-        return new ClusterComponents(api, api.memory(), clock, facilities);
-    }
-
     /// Starts the cluster's components.
-    public void start(SimulationSettings settings) throws InterruptedException {
-        components.start(settings, new SimulatedPodServers(simulation));
+    public void start(SimulationSettings settings, Set<BuiltInController> enabled)
+            throws InterruptedException {
+        components.start(settings, enabled, new SimulatedPodServers(simulation));
     }
 
     @Override
@@ -99,23 +91,6 @@ public record SimulatedCluster(
     @Override
     public void close() {
         components.close();
-    }
-
-    /// Evaluates selectors with the gateway's CEL, whose classes are loaded by the first call.
-    static final class LazyDeviceMatcher implements DeviceMatcher {
-        private @Nullable DeviceSelectors selectors;
-
-        @Override
-        public boolean matches(String expression, String driver, JsonNode device) {
-            return selectors().matches(expression, driver, device);
-        }
-
-        private synchronized DeviceSelectors selectors() {
-            if (selectors == null) {
-                selectors = new DeviceSelectors(System::nanoTime);
-            }
-            return selectors;
-        }
     }
 
     /// Lets the simulated components and the files of their containers take part in resets.

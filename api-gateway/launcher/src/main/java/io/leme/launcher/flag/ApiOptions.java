@@ -8,8 +8,8 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.TokenNames;
 import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
-import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.meta.format.IpAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -105,6 +105,11 @@ final class ApiOptions {
     }
 
     static Set<BuiltInController> controllers(CommandLine line) {
+        boolean hasNodes =
+                line.declares("--nodes") && (line.isGiven("--nodes") || line.isGiven("--workers"));
+        if (!hasNodes && BuiltInController.needsNodes(line.list("--controllers"))) {
+            line.problem("--controllers names one that needs 'leme up' with --nodes or --workers");
+        }
         return BuiltInController.parse(line.list("--controllers"), line.problems());
     }
 }

@@ -1,15 +1,20 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.syntax.GoBoolean;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// The flags that a machine of a cluster remembers, so that a start without them changes nothing.
+/// The flags that a machine with peers or real nodes remembers, so that a start without them
+/// changes nothing.
 ///
 /// @param own those of this machine alone
 /// @param shared those that a new machine inherits
@@ -19,6 +24,7 @@ public record SavedFlags(
         Map<String, List<String>> own,
         Map<String, List<String>> shared,
         Map<String, String> files) {
+    private static final Logger LOG = LoggerFactory.getLogger(SavedFlags.class);
     private static final Set<String> OWN =
             Set.of(
                     "--name",
@@ -38,6 +44,15 @@ public record SavedFlags(
                     "--force-new-cluster",
                     "--read-only",
                     "--exit-on-stdin-close");
+
+    private static final Set<String> OF_WORKERS =
+            Set.of(
+                    "--workers",
+                    "--cluster-cidr",
+                    "--control-plane-endpoint",
+                    "--image-repository",
+                    "--token-ttl",
+                    "--disable-force-detach-on-timeout");
 
     public static SavedFlags of(CommandLine line) {
         var saved = new SavedFlags(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
@@ -69,6 +84,16 @@ public record SavedFlags(
         all.putAll(own);
         Path root = UpDataDirectory.of(line).root();
         files.forEach((flag, file) -> all.put(flag, List.of(root.resolve(file).toString())));
+        if (line.isOn("--read-only")) {
+            all.remove("--controllers");
+        }
+        if (line.isOn("--read-only") || (line.isGiven("--workers") && !line.isOn("--workers"))) {
+            all.keySet().removeAll(OF_WORKERS);
+        }
+        line.given().forEach(all::remove);
+        if (!all.isEmpty()) {
+            LOG.info("Using {} as at the last start", String.join(", ", all.keySet()));
+        }
         all.forEach((flag, values) -> {
             if (line.declares(flag)) {
                 line.assume(flag, values);
@@ -81,6 +106,12 @@ public record SavedFlags(
                 .filter(flag ->
                         line.text(flag).isEmpty() && line.flag(flag).defaultValue().isEmpty())
                 .forEach(line::forget);
+    }
+
+    public boolean isOn(String flag) {
+        return shared.containsKey(flag)
+                && GoBoolean.parse(shared.get(flag).getLast().toLowerCase(Locale.ROOT))
+                        .orElse(false);
     }
 
     /// The contents of [#files], by flag.

@@ -16,7 +16,7 @@ final class SimulationOptions {
     private SimulationOptions() {}
 
     /// Empty without `--nodes`.
-    static Optional<SimulationSettings> settings(CommandLine line) {
+    static Optional<SimulationSettings> settings(CommandLine line, boolean assignsRanges) {
         if (!line.isGiven("--nodes")) {
             line.need("--nodes", "--pod-start-delay", "--time-scale", "--strict-simulation");
             line.need("--nodes", "--proxy", "--proxy-annotated");
@@ -37,12 +37,13 @@ final class SimulationOptions {
                         line.number("--time-scale", 1, SimulationSettings.MAX_TIME_SCALE),
                         Optional.empty(),
                         line.isOn("--strict-simulation"),
-                        network(line, nodes)));
+                        network(line, nodes, assignsRanges)));
     }
 
-    private static NetworkSettings network(CommandLine line, int nodes) {
+    private static NetworkSettings network(CommandLine line, int nodes, boolean assignsRanges) {
         return new NetworkSettings(
-                clusterCidr(line.text("--cluster-cidr"), nodes, line), proxyMode(line));
+                clusterCidr(line.text("--cluster-cidr"), nodes, line).filter(_ -> assignsRanges),
+                proxyMode(line));
     }
 
     private static NetworkSettings.ProxyMode proxyMode(CommandLine line) {

@@ -65,7 +65,7 @@ public record UpDataDirectory(Path root) {
         return root.resolve("workers");
     }
 
-    boolean hasWorkers() {
+    public boolean hasWorkers() {
         return Files.exists(workersMarker()) && (Files.exists(store()) || Files.exists(members()));
     }
 

@@ -6,10 +6,12 @@ import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Reads the flags of `leme up` into its settings.
@@ -28,14 +30,12 @@ final class UpOptions {
         inMemory |= from.isPresent() && directory.isEmpty();
         UpDataDirectory data = UpDataDirectory.of(line);
         boolean backup = from.isPresent() || (!inMemory && data.holdsBackup());
-        if (data.root().toString().contains(":")) {
-            line.warn("KUBECONFIG can't name a path with a colon: give kubectl --kubeconfig");
-        }
-        Optional<SimulationSettings> cluster = SimulationOptions.settings(line);
+
+        Set<BuiltInController> controllers = ApiOptions.controllers(line);
+        Optional<SimulationSettings> cluster =
+                SimulationOptions.settings(line, controllers.contains(BuiltInController.NODE_IPAM));
         Optional<WorkerSettings> workers = WorkerOptions.settings(line);
-        if (!inMemory) {
-            checkEarlierUse(line, data);
-        }
+        checkDirectory(line, data, inMemory);
         ApiSettings api = api(line, backup || follows, cluster.isPresent());
         EncryptionSettings encryption = StoreOptions.encryption(line);
         if (line.isOn("--encrypt-secrets") && encryption.file().isPresent()) {
@@ -64,7 +64,7 @@ final class UpOptions {
                 FlagChecks.port(line, "--secure-port"),
                 line.count("--max-storage-format"),
                 FlagChecks.file(line, "--token-auth-file"),
-                ApiOptions.controllers(line),
+                controllers,
                 inMemory,
                 line.isOn("--exit-on-stdin-close"),
                 cluster,
@@ -78,7 +78,13 @@ final class UpOptions {
                 line.warnings());
     }
 
-    private static void checkEarlierUse(CommandLine line, UpDataDirectory data) {
+    private static void checkDirectory(CommandLine line, UpDataDirectory data, boolean inMemory) {
+        if (data.root().toString().contains(":")) {
+            line.warn("KUBECONFIG can't name a path with a colon: give kubectl --kubeconfig");
+        }
+        if (inMemory) {
+            return;
+        }
         if (line.isOn("--workers") && data.holdsBackup()) {
             line.problem(
                     "--workers: "

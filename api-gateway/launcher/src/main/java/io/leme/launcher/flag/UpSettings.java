@@ -6,10 +6,10 @@ import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BrowserSettings;
-import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.server.AdvertisedAddress;
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.Set;
 /// @param gatewayPort of the gateway
 /// @param maxStorageFormat highest format of the store's state; 0 is the latest
 /// @param tokens file of bearer tokens
-/// @param controllers built-in controllers that run in the gateway
+/// @param controllers built-in controllers that run
 /// @param inMemory whether the data is in memory and ends with the process
 /// @param exitsWithInput whether the process ends with its standard input
 /// @param cluster controllers, scheduler and simulated nodes; empty to run none
@@ -83,6 +83,11 @@ public record UpSettings(
 
     public ApiSettings api() {
         return gateway.api();
+    }
+
+    /// Whether the cluster has real nodes, and this start runs no controllers for them.
+    public boolean pausesWorkers() {
+        return workers.isEmpty() && data.hasWorkers();
     }
 
     /// The URL at which other machines reach a port of this one.

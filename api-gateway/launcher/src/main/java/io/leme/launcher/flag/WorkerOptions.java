@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 final class WorkerOptions {
     private static final String DEFAULT_CLUSTER_CIDR = "10.244.0.0/16";
     private static final String ENDPOINT = "--control-plane-endpoint";
+    private static final String NO_FORCED_DETACH = "--disable-force-detach-on-timeout";
     private static final Pattern HOST_AND_PORT = Pattern.compile("([^:]+)(?::([1-9][0-9]{0,4}))?");
     private static final int MAX_PORT = 65_535;
     private static final Pattern REPOSITORY =
@@ -33,7 +34,7 @@ final class WorkerOptions {
     /// Empty without `--workers`.
     static Optional<WorkerSettings> settings(CommandLine line) {
         if (!line.isOn("--workers")) {
-            line.need("--workers", ENDPOINT, "--image-repository", "--token-ttl");
+            line.need("--workers", ENDPOINT, "--image-repository", "--token-ttl", NO_FORCED_DETACH);
             return Optional.empty();
         }
         line.exclude("--workers", "--nodes", "--simulation-api", "--follow", "--from");
@@ -51,7 +52,12 @@ final class WorkerOptions {
         }
         return Optional.of(
                 new WorkerSettings(
-                        address(line), endpoint(line), clusterCidr(line), repository, ttl));
+                        address(line),
+                        endpoint(line),
+                        clusterCidr(line),
+                        repository,
+                        ttl,
+                        line.isOn(NO_FORCED_DETACH)));
     }
 
     private static Optional<WorkerSettings.Endpoint> endpoint(CommandLine line) {

@@ -205,7 +205,10 @@ final class LocalMachine implements AutoCloseable {
                         behindNat,
                         token,
                         peers,
-                        machine.flags());
+                        // A start that leaves the workers alone must not forget their flags.
+                        old.filter(_ -> context.settings().pausesWorkers())
+                                .map(MachineFiles.Saved::flags)
+                                .orElse(machine.flags()));
         if (!old.equals(Optional.of(next))) {
             files.save(next);
         }

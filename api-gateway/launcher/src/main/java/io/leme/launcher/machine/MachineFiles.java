@@ -15,6 +15,7 @@ import java.util.Optional;
 /// The files in `cluster/` of a data directory. Each is durable when it has been written.
 public record MachineFiles(UpDataDirectory data) {
     private static final String MACHINE = "machine.json";
+    private static final String FLAGS = "flags.json";
     private static final String KEY = "machine.key";
     private static final String CLIENT_URLS = "client-urls";
     private static final String JOINING = "joining";
@@ -39,6 +40,16 @@ public record MachineFiles(UpDataDirectory data) {
 
     void save(Saved saved) throws IOException {
         write(MACHINE, RecordJson.write(saved));
+    }
+
+    /// Those of the last start, if this machine has had peers or real nodes.
+    public Optional<SavedFlags> flags() throws IOException {
+        Optional<SavedFlags> ofMember = saved().map(Saved::flags);
+        return ofMember.isEmpty() && data.hasWorkers() ? read(FLAGS, SavedFlags.class) : ofMember;
+    }
+
+    public void saveFlags(SavedFlags flags) throws IOException {
+        write(FLAGS, RecordJson.write(flags));
     }
 
     /// Lets `leme status` find the other members while this one is down.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.common.cli.StoreCommands;
 import io.leme.fixtures.Eventually;
 import io.leme.launcher.process.RawClient;
+import io.leme.machinery.codec.syntax.YamlDocument;
 import io.leme.store.archive.bucket.FolderBucket;
 import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.PieceCipher;
@@ -15,7 +16,7 @@ import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,18 +38,20 @@ final class UpFromArchiveTest {
             assertThat(list(copy.client())).contains("earlier").doesNotContain("later");
         }
 
-        DurableFiles.deleteTree(data.resolve("store"));
-        String[] words = {"--archive=" + archive, at, "--up-data-dir=" + data};
-        assertThat(
-                        SnapshotCommands.run(
-                                StoreCommands.SNAPSHOT,
-                                Stream.concat(Stream.of("restore"), Stream.of(words)).toList()))
-                .isZero();
-        try (var restored = new InProcessCluster(data)) {
-            create(restored.client(), "afterwards");
-            assertThat(list(restored.client()))
-                    .contains("earlier", "afterwards")
-                    .doesNotContain("later");
+        // The second restore must not reuse the revisions of the first.
+        String seen = "2";
+        for (int round = 0; round < 2; round++) {
+            DurableFiles.deleteTree(data.resolve("store"));
+            var words = List.of("restore", "--archive=" + archive, at, "--up-data-dir=" + data);
+            assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isZero();
+            try (var restored = new InProcessCluster(data)) {
+                create(restored.client(), "afterwards");
+                String maps = list(restored.client());
+                assertThat(maps).contains("earlier", "afterwards").doesNotContain("later");
+                String watch = MAPS + "?watch=1&timeoutSeconds=60&resourceVersion=" + seen;
+                assertThat(restored.client().send("GET", watch, "").body()).contains("Expired");
+                seen = YamlDocument.strict(maps).at("/metadata/resourceVersion").asText();
+            }
         }
     }
 

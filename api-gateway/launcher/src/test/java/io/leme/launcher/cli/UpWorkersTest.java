@@ -293,7 +293,11 @@ final class UpWorkersTest {
         }
 
         try (var second =
-                start(data, "--advertise-address=192.0.2.2", "--image-repository=images.test")) {
+                start(
+                        data,
+                        "--advertise-address=192.0.2.2",
+                        "--image-repository=images.test",
+                        "--emulated-version=1.37")) {
             var owner = new Requester(second.client());
             owner.expect(404, "GET", SYSTEM + "configmaps/coredns", "");
             assertThat(owner.get(APPS + "deployments/coredns")).contains("\"image\":\"my-dns\"");

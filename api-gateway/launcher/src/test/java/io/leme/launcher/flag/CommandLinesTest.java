@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.GatewayCommands;
 import io.leme.common.cli.UsageException;
-import io.leme.gateway.config.BuiltInController;
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,13 +98,36 @@ class CommandLinesTest {
             })
     void controllersAreChosenAsInKubeControllerManager(String words, String chosen) {
         List<String> names = new ArrayList<>();
-        for (BuiltInController each : BuiltInController.values()) {
+        for (BuiltInController each :
+                EnumSet.range(BuiltInController.NAMESPACE, BuiltInController.GARBAGE)) {
             if (gateway(STORE, "--controllers=" + words).controllers().contains(each)) {
                 names.add(each.name());
             }
         }
 
         assertThat(String.join(" ", names)).isEqualTo(chosen);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "namespace|true|true",
+                "''|true|true",
+                "*,-scheduler|true|false",
+                "-podgc|false|true",
+                "kube-scheduler|false|true"
+            })
+    void aListWithoutTheControllersOfNodesLeavesThemOn(
+            String words, boolean podGc, boolean scheduler) {
+        var chosen =
+                UpSettings.of(
+                                UpSettings.commandLine(
+                                        List.of("--nodes=1", "--controllers=" + words)))
+                        .controllers();
+
+        assertThat(chosen.contains(BuiltInController.POD_GARBAGE)).isEqualTo(podGc);
+        assertThat(chosen.contains(BuiltInController.SCHEDULER)).isEqualTo(scheduler);
     }
 
     @Test

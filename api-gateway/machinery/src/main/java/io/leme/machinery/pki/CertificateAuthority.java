@@ -21,9 +21,9 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 
-/// A certificate authority. Its own certificate is valid for ten years, the certificates that it
-/// issues for one year. Their validity begins an hour in the past, so that peers with a slow clock
-/// accept them.
+/// A certificate authority. Its own certificate ends after ten years, and begins in 1970, so that
+/// it survives the correction of a clock that was ahead. The certificates that it issues last one
+/// year. They begin an hour in the past, so that peers with a slow clock accept them.
 public final class CertificateAuthority {
     static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
     static final Duration IDENTITY_VALIDITY = Duration.ofDays(365);
@@ -73,10 +73,10 @@ public final class CertificateAuthority {
     private static CertificateBuilder ofAuthority(
             X500Name issuer, X500Name subject, PublicKey key, Instant now, SecureRandom random)
             throws IOException, GeneralSecurityException {
-        Instant start = now.minus(BACKDATED);
+
         Instant end = now.plus(AUTHORITY_VALIDITY);
         var keyId = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key);
-        return new CertificateBuilder(issuer, subject, key.getEncoded(), start, end, random)
+        return new CertificateBuilder(issuer, subject, key.getEncoded(), Instant.EPOCH, end, random)
                 .authority(true)
                 .keyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign | KeyUsage.digitalSignature)
                 .extension(Extension.subjectKeyIdentifier, false, keyId);

@@ -143,6 +143,10 @@ public final class PkiDirectory {
             if (end.minus(RENEWED_BEFORE_END).isBefore(clock.instant())) {
                 return Optional.of("it expires on " + end);
             }
+            Instant start = certificate.getNotBefore().toInstant();
+            if (start.isAfter(clock.instant())) {
+                return Optional.of("it is not valid before " + start);
+            }
             if (!identity.isPair()) {
                 return Optional.of("its key does not match");
             }
@@ -177,6 +181,15 @@ public final class PkiDirectory {
             throw new PkiException(
                     "%s expired on %s: check the clock. %s"
                             .formatted(files.certificate(), end, NEW_AUTHORITY));
+        }
+        Instant start = self.certificate().getNotBefore().toInstant();
+        if (start.isAfter(now)) {
+            // The start goes on, because a machine without a battery may get its time later.
+            LOG.warn(
+                    "{} is not valid before {}: check the clock. {}",
+                    files.certificate(),
+                    start,
+                    NEW_AUTHORITY);
         }
         return new CertificateAuthority(self, random);
     }

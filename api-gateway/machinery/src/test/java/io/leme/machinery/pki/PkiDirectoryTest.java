@@ -84,6 +84,14 @@ class PkiDirectoryTest {
     }
 
     @Test
+    void certificatesAreValidAgainWhenAWrongYearIsCorrected() {
+        open(START.plus(Duration.ofDays(730))).identity("server", SERVER);
+
+        assertThat(read(open(START).identity("server", SERVER)).getNotBefore()).isBefore(START);
+        assertThat(authority().getNotBefore()).isBefore(START);
+    }
+
+    @Test
     void aFolderInUseRenewsWhatEndsSoon() {
         var now = new AtomicReference<>(START);
         PkiDirectory folder =

@@ -7,7 +7,6 @@ import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.Activity;
-import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServiceSettings;
@@ -33,6 +32,7 @@ import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.ObjectPage;
+import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
@@ -224,8 +224,20 @@ record ControllerStage(
             if (withoutControllers) {
                 return;
             }
-            closer.add(StorageProtectionController.start(builtIn(), _ -> true));
-            closer.add(ReadyNodeController.start(builtIn()));
+            Map<String, BuiltInController> protections =
+                    Map.of(
+                            "persistentvolumeclaims",
+                            BuiltInController.CLAIM_PROTECTION,
+                            "persistentvolumes",
+                            BuiltInController.VOLUME_PROTECTION,
+                            "volumeattributesclasses",
+                            BuiltInController.ATTRIBUTES_CLASS_PROTECTION);
+            closer.add(
+                    StorageProtectionController.start(
+                            builtIn(), plural -> enabled.contains(protections.get(plural))));
+            if (enabled.contains(BuiltInController.NODE_LIFECYCLE)) {
+                closer.add(ReadyNodeController.start(builtIn()));
+            }
             if (enabled.contains(BuiltInController.POLICY_STATUS)) {
                 closer.add(PolicyStatusController.start(catalog, shared.schemas()));
             }

@@ -1,5 +1,6 @@
 package io.leme.simulation.config;
 
+import io.leme.controllers.ipam.PodRanges;
 import io.leme.machinery.meta.format.IpNetwork;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ public record NetworkSettings(Optional<IpNetwork> clusterCidr, ProxyMode proxy) 
     public static final String DEFAULT_CLUSTER_CIDR = "240.0.0.0/11";
 
     /// The prefix length of a node's range.
-    public static final int NODE_PREFIX_LENGTH = 24;
+    public static final int NODE_PREFIX_LENGTH = PodRanges.NODE_PREFIX_LENGTH;
 
     /// The flag for [ProxyMode#ALL], for the events that name it.
     public static final String PROXY_FLAG = "--proxy";

@@ -2,6 +2,8 @@ package io.leme.simulation.node;
 
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectIndex;
+import io.leme.controllers.ipam.Ipv4Range;
+import io.leme.controllers.ipam.Reservations;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import java.util.List;

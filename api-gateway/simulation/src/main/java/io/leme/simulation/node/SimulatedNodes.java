@@ -2,6 +2,7 @@ package io.leme.simulation.node;
 
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.ipam.PodRanges;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.simulation.config.SimulationSettings;
 

@@ -10,7 +10,7 @@ public final class GatewayCommands {
             * --token-auth-file FILE  Bearer tokens, one per line: token,user,uid,"group1,group2".
             --etcd-prefix PREFIX = /registry  Prefix of all keys in the store.
             --controllers NAMES = *  Built-in controllers to run, by kube-controller-manager's
-                names; * is all, and -NAME excludes one.
+                names; * is all, and -NAME excludes one, as in '*,-scheduler'.
             --read-only  Refuse all writes, and never modify the store.
             --enable-aggregator-routing
                 Call webhooks and aggregated API servers at their endpoints, not their cluster IPs.
@@ -112,6 +112,8 @@ public final class GatewayCommands {
                 gets a /24. If empty, nodes get no range. With --workers, 10.244.0.0/16.
             --image-repository REPOSITORY  Source of the add-ons' images (default: kubeadm's).
             --token-ttl DURATION = 24h  Lifetime of the token in the printed command.
+            --disable-force-detach-on-timeout  Leave a mounted volume on a failed node until the
+                node has the taint node.kubernetes.io/out-of-service.
             # Simulation (all but --simulation-api require --nodes)
             * --nodes N  Also run controllers, a scheduler and N simulated nodes.
             --pod-start-delay DURATION = 0s  Time that the containers of a pod take to start.

@@ -252,7 +252,8 @@ public final class StoreCommands {
                     * --at TIME  Time to restore from the archive, such as 14:05, 'yesterday 14:05',
                         10m or RFC 3339 (default: the latest).
                     --at-revision N  Revision to restore from the archive.
-                    --bump-revision N = 0  Add N to the revision, so that none is reused.
+                    --bump-revision N = 0  Add N to the revision, so that none is reused. An
+                        --up-data-dir that has keys is bumped and marked compacted by default.
                     --mark-compacted  Mark the history compacted, so that watchers start over.
                     """
                             + BACKUP

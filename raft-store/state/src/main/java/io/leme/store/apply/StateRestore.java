@@ -19,7 +19,8 @@ import io.leme.store.storage.Table;
 ///   later revisions of the old cluster do not see the same revisions twice
 /// @param markCompacted whether all older history is marked as compacted (etcd:
 ///   `--mark-compacted`), so that watchers of the old cluster notice
-public record StateRestore(long revisionBump, boolean markCompacted) {
+/// @param leastRevision to which a revision is raised that is lower after the bump
+public record StateRestore(long revisionBump, boolean markCompacted, long leastRevision) {
     public static final StateRestore DEFAULT = new StateRestore(0, false);
 
     static final long FIRST_INDEX = 1;
@@ -33,6 +34,10 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
         }
     }
 
+    public StateRestore(long revisionBump, boolean markCompacted) {
+        this(revisionBump, markCompacted, 0);
+    }
+
     /// Changes the state and makes it durable. Users, leases, keys and alarms are kept; members are
     /// removed, and so are a source and a fence.
     ///
@@ -42,7 +47,7 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
             throw new StorageException("the state is a follower's incomplete copy of its source");
         }
         StatePosition before = StatePosition.read(backend);
-        long revision = Math.addExact(before.revision(), revisionBump);
+        long revision = Math.max(leastRevision, Math.addExact(before.revision(), revisionBump));
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);
         MemberTable.clear(rows);

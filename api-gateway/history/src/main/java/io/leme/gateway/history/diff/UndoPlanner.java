@@ -11,6 +11,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -152,7 +153,14 @@ public final class UndoPlanner {
 
     private UndoPlan patch(ObjectNode before, ObjectNode after, ObjectNode present) {
         var reversal = new Reversal(kind.groupKind());
-        ObjectNode desired = reversal.revert(root(), before, after, present).deepCopy();
+        // What was assigned to an earlier object, such as a cluster IP, does not come back.
+        UnaryOperator<ObjectNode> compared =
+                uid(before).equals(uid(after))
+                        ? UnaryOperator.identity()
+                        : object -> CreationManifest.of(kind.groupKind(), object);
+        ObjectNode desired =
+                reversal.revert(root(), compared.apply(before), compared.apply(after), present)
+                        .deepCopy();
         UndoFindings findings = check(before, present, desired);
         Differences differences =
                 new ObjectDiff(schemas).between(kind, present, desired, DiffLimits.LONG);

@@ -242,6 +242,19 @@ class UndoPlannerTest {
                                         .formatted(expected)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"'',Service,clusterIP", "'',Pod,nodeName", "'',Node,podCIDR", "batch,Job,selector"})
+    void aRecreatedObjectKeepsWhatWasAssignedToIt(String group, String kind, String field) {
+        ObjectNode earlier = stored("spec: {%s: old, chosen: 1}".formatted(field));
+        earlier.withObjectProperty("metadata").put("uid", "u0");
+        ObjectNode present = stored("spec: {%s: new, chosen: 2}".formatted(field));
+
+        UndoPlan plan = plan(new GroupVersionKind(group, "v1", kind), earlier, present, present);
+
+        assertThat(patched(plan, present))
+                .isEqualTo(stored("spec: {%s: new, chosen: 1}".formatted(field)));
+    }
+
     private static UndoPlan plan(
             GroupVersionKind kind,
             @Nullable ObjectNode before,

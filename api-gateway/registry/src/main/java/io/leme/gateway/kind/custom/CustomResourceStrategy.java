@@ -2,6 +2,7 @@ package io.leme.gateway.kind.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.cel.CelValidator;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -118,11 +119,22 @@ final class CustomResourceStrategy implements ResourceStrategy {
 
     /// Validates the schema first, and the rules only if the values have the right types.
     private List<FieldError> problems(ObjectNode object, @Nullable ObjectNode current) {
-        List<FieldError> errors =
-                new ArrayList<>(SchemaValidation.check(object, current, version.openApi()));
-        for (String path : List.of("specReplicasPath", "statusReplicasPath")) {
-            checkReplicas(version.scale().path(path).asText(""), object, errors);
+        // As in Kubernetes, a write of the status is not refused for fields that it can't change.
+        boolean statusOnly =
+                current != null
+                        && version.hasStatus()
+                        && !object.path(STATUS).equals(current.path(STATUS));
+        JsonNode schema =
+                statusOnly
+                        ? JsonNodeFactory.instance
+                                .objectNode()
+                                .set("properties", version.openApi().path("properties"))
+                        : version.openApi();
+        List<FieldError> errors = new ArrayList<>(SchemaValidation.check(object, current, schema));
+        if (!statusOnly) {
+            checkReplicas(version.scale().path("specReplicasPath").asText(""), object, errors);
         }
+        checkReplicas(version.scale().path("statusReplicasPath").asText(""), object, errors);
         checkSelector(object, current, errors);
         // As in Kubernetes, an object from before a list had its type may get more duplicates.
         if (current != null

@@ -43,6 +43,35 @@ class CustomResourceStrategyTest {
                 .endsWith(error);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{}|{'status':'a'}|0",
+                "{}|{'status':1}|1",
+                "{}|{'set':[]}|1",
+                "{'spec':{'oars':-1}}|{'spec':{'oars':-1},'status':'a'}|0",
+                "{'spec':{},'set':[1,1]}|{'spec':{},'set':[1,1,2]}|0",
+                "{'spec':{},'set':[1]}|{'spec':{},'set':[1,1]}|1"
+            })
+    void anObjectFromBeforeAStricterSchemaCanBeUpdated(String old, String next, int errors)
+            throws IOException {
+        String definition =
+                """
+                {'spec':{'group':'a.b','names':{'plural':'boats','kind':'Boat'},'versions':[{
+                  'name':'v1','storage':true,
+                  'subresources':{'status':{},'scale':{'specReplicasPath':'.spec.oars'}},
+                  'schema':{'openAPIV3Schema':{'type':'object','required':['spec'],'properties':{
+                    'status':{'type':'string'},
+                    'set':{'type':'array','x-kubernetes-list-type':'set'}}}}}]}}
+                """;
+        var version = CustomResourceDefinitionVersion.stored(tree(definition));
+        var strategy = new CustomResourceStrategy(version, new SettledParts(), () -> 0);
+
+        assertThat(strategy.validateReplacement(tree(next), tree(old))).hasSize(errors);
+    }
+
     private static ObjectNode tree(String json) throws IOException {
         return JsonText.parseStored(json.replace('\'', '"').getBytes(UTF_8));
     }

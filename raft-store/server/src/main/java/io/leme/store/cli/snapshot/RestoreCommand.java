@@ -12,12 +12,18 @@ import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.WorkDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
 /// `leme snapshot restore`.
 final class RestoreCommand {
+    private static final long DEFAULT_BUMP = 1_000_000_000;
+
+    /// More than a cluster writes on average.
+    private static final long REVISIONS_PER_MILLI = 100;
+
     private final CommandLine line;
     private final BackupOptions backup;
     private final ClientOptions client;
@@ -94,10 +100,30 @@ final class RestoreCommand {
                 return new PrefixOptions(line, client).restore(source, work.path()) ? 0 : 1;
             }
         }
-        var hash =
-                DataDirectoryOptions.builder(line)
-                        .build(source, new StateRestore(bump, markCompacted));
+        var hash = DataDirectoryOptions.builder(line).build(source, revisions());
         System.out.println("restored revision " + hash.revision());
         return 0;
+    }
+
+    /// Clients trust a directory of `leme up` that has its keys, and resume their watches at
+    /// revisions that the backup lacks. The new revision also grows with the time of day, because a
+    /// second restore of the same backup would otherwise repeat the revisions of the first.
+    private StateRestore revisions() {
+        boolean trusted =
+                line.path("--up-data-dir")
+                        .filter(root -> Files.exists(root.resolve("pki")))
+                        .isPresent();
+        if (!trusted) {
+            return new StateRestore(bump, markCompacted);
+        }
+        if (line.isGiven("--bump-revision")) {
+            return new StateRestore(
+                    bump, line.isGiven("--mark-compacted") ? markCompacted : bump > 0);
+        }
+        System.err.println(
+                "raising the revision and dropping the history, so that kubelets and other"
+                        + " watchers list again; --bump-revision=0 keeps both");
+        return new StateRestore(
+                DEFAULT_BUMP, true, System.currentTimeMillis() * REVISIONS_PER_MILLI);
     }
 }

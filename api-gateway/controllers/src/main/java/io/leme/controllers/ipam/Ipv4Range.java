@@ -1,4 +1,4 @@
-package io.leme.simulation.node;
+package io.leme.controllers.ipam;
 
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.format.IpNetwork;
@@ -6,16 +6,16 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /// The addresses of an IPv4 network, as numbers.
-record Ipv4Range(long first, long size) {
+public record Ipv4Range(long first, long size) {
     /// @param network of IPv4
-    static Ipv4Range of(IpNetwork network) {
+    public static Ipv4Range of(IpNetwork network) {
         int first = ByteBuffer.wrap(network.masked().address().address().getAddress()).getInt();
         return new Ipv4Range(
                 Integer.toUnsignedLong(first), 1L << (Integer.SIZE - network.prefixLength()));
     }
 
     /// The pod range of a node; empty if it has none for IPv4.
-    static Optional<Ipv4Range> ofNode(KubeObject node) {
+    public static Optional<Ipv4Range> ofNode(KubeObject node) {
         return node.spec()
                 .path("podCIDRs")
                 .valueStream()
@@ -25,12 +25,12 @@ record Ipv4Range(long first, long size) {
                 .map(Ipv4Range::of);
     }
 
-    long end() {
+    public long end() {
         return first + size;
     }
 
     /// @param offset from the first address
-    String address(long offset) {
+    public String address(long offset) {
         long ip = first + offset;
         return (ip >> 24) + "." + (ip >> 16 & 0xFF) + "." + (ip >> 8 & 0xFF) + "." + (ip & 0xFF);
     }

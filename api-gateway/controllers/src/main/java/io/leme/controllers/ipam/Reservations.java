@@ -1,4 +1,4 @@
-package io.leme.simulation.node;
+package io.leme.controllers.ipam;
 
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectIndex;
@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
 /// reserved for an object whose write the informer has not seen yet.
 ///
 /// Threads: any.
-final class Reservations {
+public final class Reservations {
     private final Informer owners;
     private final ObjectIndex index;
 
@@ -24,7 +24,7 @@ final class Reservations {
     private final Set<String> reserved = new HashSet<>();
     private long cursor;
 
-    Reservations(Informer owners, ObjectIndex index) {
+    public Reservations(Informer owners, ObjectIndex index) {
         this.owners = owners;
         this.index = index;
     }
@@ -33,7 +33,7 @@ final class Reservations {
     ///
     /// @param candidates gives the addresses numbered from 0 to below `count`
     /// @return empty if none is free
-    synchronized Optional<String> reserve(
+    public synchronized Optional<String> reserve(
             NamespacedName owner, long count, LongFunction<String> candidates) {
         for (long tried = 0; tried < count && !byOwner.containsKey(owner); tried++) {
             String candidate = candidates.apply(cursor++ % count);
@@ -45,7 +45,7 @@ final class Reservations {
     }
 
     /// To be called when the informer has the outcome of the owner's write.
-    void release(NamespacedName owner) {
+    public void release(NamespacedName owner) {
         if (byOwner.containsKey(owner)) {
             synchronized (this) {
                 reserved.remove(byOwner.remove(owner));

@@ -1,4 +1,4 @@
-package io.leme.simulation.node;
+package io.leme.controllers.ipam;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -13,7 +13,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.simulation.config.NetworkSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +20,12 @@ import java.util.Optional;
 /// Gives each node without `spec.podCIDR` a /24 of the cluster's network that overlaps no other
 /// node's range, as the node IPAM controller does.
 ///
-/// Simulated nodes get theirs by [#addTo], with a write that they make anyway.
-///
 /// Threads: any.
 public final class PodRanges {
-    private static final long RANGE_SIZE =
-            1L << (Integer.SIZE - NetworkSettings.NODE_PREFIX_LENGTH);
+    /// The prefix length of a node's range.
+    public static final int NODE_PREFIX_LENGTH = 24;
+
+    private static final long RANGE_SIZE = 1L << (Integer.SIZE - NODE_PREFIX_LENGTH);
 
     private static final ObjectIndex WITHOUT_RANGE =
             new ObjectIndex(node -> hasRange(node.spec()) ? List.of() : List.of(""));
@@ -73,14 +72,14 @@ public final class PodRanges {
     }
 
     /// Sets the range of a node that is about to be written, unless it has one or none is free.
-    void addTo(ObjectNode node) {
+    public void addTo(ObjectNode node) {
         if (!hasRange(node.path("spec"))) {
             reservations
                     .reserve(
                             NamespacedName.of(ObjectMeta.of(node)),
                             cluster.size() / RANGE_SIZE,
                             number -> cluster.address(number * RANGE_SIZE))
-                    .map(address -> address + "/" + NetworkSettings.NODE_PREFIX_LENGTH)
+                    .map(address -> address + "/" + NODE_PREFIX_LENGTH)
                     .ifPresent(range ->
                             node.withObjectProperty("spec")
                                     .put("podCIDR", range)

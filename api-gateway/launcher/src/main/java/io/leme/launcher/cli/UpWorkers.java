@@ -1,0 +1,99 @@
+package io.leme.launcher.cli;
+
+import io.leme.controllers.config.ControlPlaneMachine;
+import io.leme.controllers.config.JoinCredentials;
+import io.leme.controllers.config.WorkerSettings;
+import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.cluster.WorkerCluster;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.MachineFiles;
+import io.leme.machinery.pki.AtomicFiles;
+import io.leme.machinery.pki.PemFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+
+/// The steps of a start that concern real nodes.
+final class UpWorkers {
+    private UpWorkers() {}
+
+    /// Refuses to make anew what the nodes of this directory depend on. Without both store and CA,
+    /// it becomes another cluster, which they do not trust.
+    static void requireNothingLost(UpDataDirectory data) throws IOException {
+        if (Files.notExists(data.workersMarker())) {
+            return;
+        }
+        if (!EmbeddedStore.existsIn(data.store()) && !LocalMembers.existIn(data)) {
+            if (Files.notExists(data.keys().resolve("ca.crt"))) {
+                return;
+            }
+            throw lost(
+                    data,
+                    "its store",
+                    "kubelets would remove all pods. Put it back, or run 'leme snapshot restore"
+                            + " --up-data-dir'");
+        }
+        Path tokenKey = data.keys().resolve("service-accounts.key");
+        if (!Files.exists(tokenKey)) {
+            throw lost(data, tokenKey.toString(), "all pods would be locked out. Put it back");
+        }
+        if (new MachineFiles(data)
+                        .flags()
+                        .filter(flags -> flags.isOn("--encrypt-secrets"))
+                        .isPresent()
+                && !Files.exists(data.encryption())) {
+            throw lost(data, data.encryption().toString(), "no Secret could be read. Put it back");
+        }
+    }
+
+    private static StartupException lost(UpDataDirectory data, String what, String advice) {
+        return new StartupException(
+                "%s has served real nodes, but %s is missing, so %s. To start without it, delete %s"
+                        .formatted(data.root(), what, advice, data.workersMarker()));
+    }
+
+    static JoinCredentials serve(GatewayServer gateway, UpSettings settings, UpCertificates keys)
+            throws IOException, InterruptedException {
+        UpDataDirectory data = settings.data();
+        WorkerSettings workers = settings.workers().orElseThrow();
+        WorkerCluster cluster = WorkerCluster.servedBy(gateway);
+        if (!Files.exists(data.workersMarker())) {
+            List<String> simulated = cluster.components().simulatedState();
+            if (!simulated.isEmpty()) {
+                throw new StartupException(
+                        "--workers: the cluster in %s has %s; name a new --data-dir"
+                                .formatted(data.root(), String.join(" and ", simulated)));
+            }
+        }
+        SavedFlags flags = settings.machine().flags();
+        new MachineFiles(data).saveFlags(flags);
+        if (!flags.shared().containsKey("--cluster-cidr")) {
+            workers = cluster.components().withInstalledNetwork(workers);
+        }
+        if (data.workersMarker().toFile().length() == 0) {
+            AtomicFiles.writePublic(data.workersMarker(), UUID.randomUUID().toString());
+        }
+        var machine =
+                new ControlPlaneMachine(
+                        Files.readString(data.workersMarker()),
+                        keys.authority(),
+                        SignerKeys.in(data.keys()).authority(),
+                        keys.serviceAccounts().certificate());
+        var join =
+                JoinCredentials.create(
+                        workers.nodeEndpoint(gateway.address().getPort()),
+                        PemFiles.certificates(keys.authority()).getFirst(),
+                        Clock.systemUTC().instant().plus(workers.tokenTtl()),
+                        new SecureRandom());
+        cluster.start(workers, machine, join, settings.controllers());
+        cluster.components().awaitIdle(UpCommand.NODES_WAIT);
+        return join;
+    }
+}

@@ -1,0 +1,85 @@
+package io.leme.launcher.cli;
+
+import static io.leme.fixtures.Eventually.assertEventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.store.storage.files.DurableFiles;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A directory that has served real nodes, after it has lost its flags, keys or store.
+@Tag("server")
+final class WorkersRestartTest {
+    private static final String NODES = "/api/v1/nodes";
+    private static final String LOOPBACK = "--bind-address=127.0.0.1";
+
+    @TempDir private Path data;
+
+    @Test
+    void aStartWithoutFlagsKeepsTheNetworkAndTheChoiceOfControllers() throws Exception {
+        new InProcessCluster(
+                        data,
+                        "--workers",
+                        LOOPBACK,
+                        "--cluster-cidr=10.7.0.0/16",
+                        "--controllers=*,-deployment")
+                .close();
+        new InProcessCluster(data, "--workers=false").close();
+        String sets = "/apis/apps/v1/replicasets";
+
+        try (var again = new InProcessCluster(data)) {
+            assertRange(again, "a", "10.7.0.0/24");
+            assertThat(get(again, sets)).doesNotContain("coredns");
+        }
+
+        // As in a directory of release 0.4.
+        Files.delete(data.resolve("cluster/flags.json"));
+        try (var upgraded = new InProcessCluster(data, "--workers", LOOPBACK)) {
+            assertRange(upgraded, "b", "10.7.1.0/24");
+            assertEventually(() -> assertThat(get(upgraded, sets)).contains("coredns"));
+        }
+    }
+
+    @Test
+    void whatIsLostIsNotMadeAnewUnasked() throws Exception {
+        new InProcessCluster(data, "--workers", LOOPBACK, "--encrypt-secrets").close();
+        var directory = new UpDataDirectory(data);
+
+        for (String key : List.of("encryption.yaml", "service-accounts.key")) {
+            Files.delete(directory.keys().resolve(key));
+            assertThatThrownBy(() -> UpWorkers.requireNothingLost(directory))
+                    .hasMessageContaining(key + " is missing");
+        }
+        DurableFiles.deleteTree(directory.store());
+        assertThatThrownBy(() -> new InProcessCluster(data))
+                .hasMessageContaining("its store is missing");
+        // As a mount point without its disk.
+        Files.createDirectory(directory.store());
+        assertThatThrownBy(() -> new InProcessCluster(data))
+                .hasMessageContaining("delete " + directory.workersMarker());
+
+        Files.delete(directory.workersMarker());
+        new InProcessCluster(data).close();
+    }
+
+    private static void assertRange(InProcessCluster cluster, String node, String range)
+            throws Exception {
+        String body = "{\"metadata\":{\"name\":\"" + node + "\"}}";
+        assertThat(
+                        cluster.client()
+                                .send("POST", NODES, body, "Content-Type", "application/json")
+                                .statusCode())
+                .isEqualTo(201);
+        assertEventually(() -> assertThat(get(cluster, NODES + "/" + node)).contains(range));
+    }
+
+    private static String get(InProcessCluster cluster, String path) throws Exception {
+        return cluster.client().send("GET", path, "").body();
+    }
+}
