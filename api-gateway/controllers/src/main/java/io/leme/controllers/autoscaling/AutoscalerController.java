@@ -106,7 +106,6 @@ public final class AutoscalerController extends ObjectController {
     }
 
     private void evaluate(KubeObject autoscaler, AutoscalerState state) {
-
         var evaluation = new AutoscalerEvaluation(client, events, autoscaler, metrics, context);
         Optional<ScaleTarget> target = evaluation.readTarget();
         Optional<LabelSelector> selector = target.flatMap(ScaleTarget::selector);

@@ -48,9 +48,7 @@ public record BootstrapSigner(
     private void sign(ObjectNode data) {
         String content = data.path(ClusterInfoPublisher.KUBECONFIG).asText();
         data.properties().removeIf(entry -> entry.getKey().startsWith(SIGNATURE_PREFIX));
-        Informer.ignoringUnreadable(() ->
-                        Informer.ignoringUnreadable(() -> secrets.in(BootstrapToken.NAMESPACE)))
-                .stream()
+        Informer.ignoringUnreadable(() -> secrets.in(BootstrapToken.NAMESPACE)).stream()
                 .flatMap(secret -> BootstrapToken.of(secret).stream())
                 .filter(token -> token.maySign(wallClock.instant()))
                 .forEach(token -> data.put(SIGNATURE_PREFIX + token.id(), token.sign(content)));

@@ -51,7 +51,6 @@ record DaemonSteps(List<String> create, List<KubeObject> delete) {
                 steps.delete().addAll(running);
             }
         }
-
         return steps;
     }
 

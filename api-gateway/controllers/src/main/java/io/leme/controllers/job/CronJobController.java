@@ -82,16 +82,7 @@ public final class CronJobController extends ObjectController {
         } finally {
             // The history is trimmed also if a new job was refused, because it may fill the quota.
             status.write();
-            ParallelRequests.send(
-                    Stream.concat(
-                                    expired(
-                                            cronJob,
-                                            owned,
-                                            Jobs.COMPLETE,
-                                            "successfulJobsHistoryLimit"),
-                                    expired(cronJob, owned, Jobs.FAILED, "failedJobsHistoryLimit"))
-                            .toList(),
-                    job -> deleteUnlessNew(cronJob, job));
+            deleteHistory(cronJob, owned);
         }
     }
 
@@ -179,6 +170,13 @@ public final class CronJobController extends ObjectController {
         }
     }
 
+    private void deleteHistory(KubeObject cronJob, List<KubeObject> owned) {
+        var complete = expired(cronJob, owned, Jobs.COMPLETE, "successfulJobsHistoryLimit");
+        var failed = expired(cronJob, owned, Jobs.FAILED, "failedJobsHistoryLimit");
+        ParallelRequests.send(
+                Stream.concat(complete, failed).toList(), job -> deleteUnlessNew(cronJob, job));
+    }
+
     private Stream<KubeObject> expired(
             KubeObject cronJob, List<KubeObject> owned, String condition, String limit) {
         return owned.stream()
@@ -213,7 +211,12 @@ public final class CronJobController extends ObjectController {
     static final class ScheduleChanges {
         private final Map<NamespacedName, Seen> seen = new ConcurrentHashMap<>();
 
-        private record Seen(String schedule, Optional<Instant> changed) {}
+        private record Seen(String schedule, Optional<Instant> changed) {
+            /// False also if the clock has been set back to before the change.
+            boolean holds(String present, Instant now) {
+                return schedule.equals(present) && changed.filter(now::isBefore).isEmpty();
+            }
+        }
 
         /// Records the present schedule, and returns when it last changed; empty if no change was
         /// seen.
@@ -223,10 +226,7 @@ public final class CronJobController extends ObjectController {
                             cronJob.key(),
                             new Seen(schedule, Optional.empty()),
                             (before, _) ->
-                                    before.schedule().equals(schedule)
-                                                    && before.changed()
-                                                            .filter(now::isBefore)
-                                                            .isEmpty()
+                                    before.holds(schedule, now)
                                             ? before
                                             : new Seen(schedule, Optional.of(now)))
                     .changed();

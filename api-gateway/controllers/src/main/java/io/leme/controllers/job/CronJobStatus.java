@@ -44,7 +44,6 @@ final class CronJobStatus {
         Map<String, KubeObject> byUid =
                 owned.stream().collect(Collectors.toMap(KubeObject::uid, job -> job));
         status.path("active").forEach(reference -> observeListed(reference, byUid));
-
         for (KubeObject job : owned) {
             // Records a job whose creation was not followed by a write of the status, as after a
             // crash.

@@ -75,10 +75,10 @@ public final class JobController extends ObjectController {
             Deadlines deadlines,
             IndependentSteps requests) {
         KubeObject job = progress.job();
-        status.recordSuspension();
         backoff.remember(progress, deadlines);
         var counts = new JobPodCounts(progress);
         if (!job.isTerminating()) {
+            status.recordSuspension();
             requests.run(() -> scale(progress, counts, deadlines));
         }
         status.recordCounts(counts);

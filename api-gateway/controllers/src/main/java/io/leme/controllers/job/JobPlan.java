@@ -106,7 +106,6 @@ record JobPlan(List<JobPod> surplus, List<ObjectNode> newPods) {
     private static JobPlan ofIndexes(
             JobProgress progress, List<Integer> indexes, Deadlines deadlines) {
         List<ObjectNode> pods = new ArrayList<>();
-
         for (int index : indexes) {
             Optional<JobPod> replaced = progress.awaitingRetry(index);
             if (replaced.map(pod -> JobBackoff.endsAt(pod.attempt(), pod.finishedAt(deadlines)))

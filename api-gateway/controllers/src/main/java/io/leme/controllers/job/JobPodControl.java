@@ -49,7 +49,6 @@ record JobPodControl(ApiClient client, PodControl control, Informer pods) {
     }
 
     private static ObjectNode removal() {
-
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata")
                 .putArray("$deleteFromPrimitiveList/finalizers")

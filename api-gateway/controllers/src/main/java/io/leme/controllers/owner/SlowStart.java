@@ -11,7 +11,6 @@ import java.util.random.RandomGenerator;
 /// Creates many pods in parallel batches that double in size, and stops after a batch with a
 /// failure. A quota that refuses all pods then costs one request.
 public final class SlowStart {
-
     private SlowStart() {}
 
     /// Throws the first failure, after all requests of its batch have ended.

@@ -42,10 +42,8 @@ final class ReplicaStatus {
     void count(ReplicaPods pods, Deadlines deadlines) {
         List<KubeObject> active = pods.active();
         var templateLabels = LabelSelector.ofLabels(set.spec().at("/template/metadata/labels"));
-
         int labeled = 0;
         int ready = 0;
-
         for (KubeObject pod : active) {
             labeled += pod.matches(templateLabels) ? 1 : 0;
             ready += pod.asPod().isReady() ? 1 : 0;

@@ -36,8 +36,13 @@ record StatefulClaims(ApiClient client, Informer claims, EventRecorder events) {
                 .anyMatch(claim -> retention.goesWithPod(claim, set.podName(ordinal)));
     }
 
-    Optional<KubeObject> terminating(StatefulSet set, long ordinal) {
-        return existing(set, ordinal).filter(KubeObject::isTerminating).findFirst();
+    void requireNoneTerminating(StatefulSet set, long ordinal) {
+        for (KubeObject claim : existing(set, ordinal).toList()) {
+            if (claim.isTerminating()) {
+                throw ApiErrors.of(
+                        StatusReason.FORBIDDEN, "pvc " + claim.name() + " is being deleted");
+            }
+        }
     }
 
     void createMissing(StatefulSet set, long ordinal) {

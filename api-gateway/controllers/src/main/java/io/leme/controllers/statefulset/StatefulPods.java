@@ -16,7 +16,6 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.PodPhase;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /// Creates, repairs and deletes the pods of StatefulSets, and records the events for it.
 record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claims) {
@@ -27,16 +26,12 @@ record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claim
         if (claims.awaitGarbageCollection(set, ordinal)) {
             return;
         }
-        Optional<KubeObject> terminating = claims.terminating(set, ordinal);
-        if (terminating.isPresent()) {
-            failed(set, "Create", name, "pvc " + terminating.get().name() + " is being deleted");
-            return;
-        }
         request(
                 set,
                 "Create",
                 name,
                 () -> {
+                    claims.requireNoneTerminating(set, ordinal);
                     claims.createMissing(set, ordinal);
                     client.create(ApiKind.POD, newPod(set, ordinal, revision));
                 });
@@ -60,7 +55,6 @@ record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claim
     }
 
     void delete(StatefulSet set, KubeObject pod) {
-
         request(set, "Delete", pod.name(), () -> client.delete(pod));
     }
 

@@ -99,8 +99,8 @@ public final class StatefulSetController extends ObjectController {
         requests.finish();
     }
 
-    /// Deletes no pod before its claims have the right owners, because they may go with it, and no
-    /// running pod while new ones are refused.
+    /// Deletes no pod before its claims have the right owners, because they may go with it. While
+    /// new pods are refused, it gives up no running pod and no claim.
     ///
     /// @return the pods that were deleted
     private Set<KubeObject> carryOut(
@@ -115,17 +115,16 @@ public final class StatefulSetController extends ObjectController {
                                 set,
                                 ordinal,
                                 set.staysCurrent(ordinal) ? current : revisions.latest());
-        List<KubeObject> prepared =
-                ParallelRequests.attempt(
-                        requests,
-                        steps.retain(),
-                        pod -> podWrites.claims().applyRetentionPolicy(set, pod));
+        Consumer<KubeObject> setOwners = pod -> podWrites.claims().applyRetentionPolicy(set, pod);
+        Set<KubeObject> prepared =
+                new HashSet<>(ParallelRequests.attempt(requests, steps.retain(), setOwners));
         List<KubeObject> leaving = new ArrayList<>(steps.deleteEnded());
         requests.run(() -> {
             SlowStart.forEachDistinct(steps.create(), context.random(), create);
+            prepared.addAll(ParallelRequests.attempt(requests, steps.discard(), setOwners));
             leaving.addAll(steps.delete());
         });
-        leaving.retainAll(Set.copyOf(prepared));
+        leaving.retainAll(prepared);
         ParallelRequests.attempt(requests, steps.repair(), pod -> podWrites.repair(set, pod));
         return Set.copyOf(
                 ParallelRequests.attempt(requests, leaving, pod -> podWrites.delete(set, pod)));

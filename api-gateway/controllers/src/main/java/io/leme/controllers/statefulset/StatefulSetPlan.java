@@ -28,21 +28,22 @@ final class StatefulSetPlan {
     private final NavigableMap<Long, KubeObject> condemned = new TreeMap<>();
     private final List<Long> create = new ArrayList<>();
     private final List<KubeObject> repair = new ArrayList<>();
-    private final List<KubeObject> retain = new ArrayList<>();
     private final List<KubeObject> deleteEnded = new ArrayList<>();
     private final List<KubeObject> delete = new ArrayList<>();
 
     /// The steps of a sync.
     ///
     /// @param deleteEnded pods in the range that have failed or succeeded
-    /// @param retain pods whose claims get the owners that the retention policy asks for
+    /// @param retain pods whose claims are to outlast them
     /// @param create ordinals
+    /// @param discard pods whose claims are to go with them
     /// @param delete condemned and outdated pods
     record Steps(
             List<KubeObject> deleteEnded,
             List<KubeObject> retain,
             List<KubeObject> repair,
             List<Long> create,
+            List<KubeObject> discard,
             List<KubeObject> delete) {}
 
     StatefulSetPlan(
@@ -63,9 +64,12 @@ final class StatefulSetPlan {
     /// after a scale-down that was taken back.
     Steps steps(String updateRevision, Features features) {
         boolean mayDelete = fillRange() && replicas.values().stream().allMatch(set::mountsClaims);
-        retain.addAll(replicas.values());
-        if (mayDelete || !StatefulClaims.ClaimRetention.of(set).deleteWhenScaled()) {
+        List<KubeObject> retain = new ArrayList<>(replicas.values());
+        List<KubeObject> discard = new ArrayList<>();
+        if (!StatefulClaims.ClaimRetention.of(set).deleteWhenScaled()) {
             retain.addAll(condemned.values());
+        } else if (mayDelete) {
+            discard.addAll(condemned.values());
         }
         if (mayDelete && removeCondemned() && set.isRolling()) {
             if (features.enabled(FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET)) {
@@ -74,7 +78,7 @@ final class StatefulSetPlan {
                 replaceHighestOutdated(updateRevision);
             }
         }
-        return new Steps(deleteEnded, retain, repair, create, delete);
+        return new Steps(deleteEnded, retain, repair, create, discard, delete);
     }
 
     /// @return whether the next stage may begin
@@ -97,7 +101,6 @@ final class StatefulSetPlan {
 
     /// @return whether the next stage may begin
     private boolean removeCondemned() {
-
         if (!set.ordered()) {
             delete.addAll(condemned.descendingMap().values());
             delete.removeIf(KubeObject::isTerminating);

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CsrControllersTest extends ClusterFixture {
     private static final String NODE = "O=system:nodes,CN=system:node:n";
@@ -214,6 +215,20 @@ class CsrControllersTest extends ClusterFixture {
         assertThat(status().has("certificate")).isFalse();
         advanceSeconds(1);
 
+        assertThat(list(ApiKind.SIGNING_REQUEST)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {365, -365})
+    void aStepOfTheClockDoesNotChangeTheLifeOfARequest(int days) throws Exception {
+        request("CN=jane", "", CLIENT);
+
+        stepTimeOfDay(Duration.ofDays(days));
+        admin.patch(
+                list(ApiKind.SIGNING_REQUEST).getFirst(), "", yaml("metadata: {labels: {a: b}}"));
+        advance(Duration.ofDays(1).minusSeconds(1));
+        assertThat(list(ApiKind.SIGNING_REQUEST)).hasSize(1);
+        advanceSeconds(1);
         assertThat(list(ApiKind.SIGNING_REQUEST)).isEmpty();
     }
 

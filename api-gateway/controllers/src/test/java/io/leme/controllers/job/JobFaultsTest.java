@@ -7,10 +7,12 @@ import io.leme.controllers.Refusals;
 import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
+import io.leme.machinery.apiclient.KubeObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,6 +74,18 @@ class JobFaultsTest extends JobFixture {
     }
 
     @Test
+    void aJobThatIsBeingDeletedIsNotSuspended() {
+        createJob("");
+        patch(ApiKind.JOB, "j", "metadata: {finalizers: [example.com/hold]}");
+        delete(ApiKind.JOB, "j");
+
+        patch(ApiKind.JOB, "j", "spec: {suspend: true}");
+
+        assertThat(active()).hasSize(1);
+        assertThat(conditions()).isEmpty();
+    }
+
+    @Test
     void aRefusedIndexHoldsUpNoOther() {
         intercept(Refusals.of(ApiRequest.Create.class, ApiKind.POD, "j-0-"));
 
@@ -125,6 +139,25 @@ class JobFaultsTest extends JobFixture {
         patch(ApiKind.CRON_JOB, "c", "spec: {successfulJobsHistoryLimit: 0}");
 
         assertThat(names(ApiKind.JOB)).containsExactly(refused);
+    }
+
+    @Test
+    void theHistoryDropsJobsOfAWrongYearFirstAndThoseThatNeverStartedLast() {
+        List<KubeObject> jobs =
+                Stream.of(
+                                "2999-01-01T00:00:00Z",
+                                "2001-01-01T00:00:00Z",
+                                "2002-01-01T00:00:00Z",
+                                "")
+                        .map(start ->
+                                yaml(
+                                        "{metadata: {name: j}, status: {startTime: '%s'}}"
+                                                .formatted(start)))
+                        .map(tree -> new KubeObject(ApiKind.JOB, tree))
+                        .toList();
+
+        assertThat(jobs.reversed().stream().sorted(Jobs.byStart(START)))
+                .containsExactlyElementsOf(jobs);
     }
 
     private void createCronJob() {

@@ -116,6 +116,24 @@ class PreemptionTest extends SchedulerFixture {
     }
 
     @Test
+    void noBudgetProtectsAPodWithoutLabels() {
+        node("a", "", "pods: 2");
+        pod("bare", "priority: 1");
+        pod("labeled", "priority: 2");
+        patch(ApiKind.POD, "bare", "metadata: {labels: ~}");
+        create(
+                ApiKind.DISRUPTION_BUDGET,
+                """
+                metadata: {name: a}
+                spec: {selector: {matchExpressions: [{key: app, operator: DoesNotExist}]}}
+                """);
+
+        pod("urgent", "priority: 9");
+
+        assertThat(terminating()).containsExactly("bare");
+    }
+
+    @Test
     void aPodWithThePolicyNeverWaits() {
         node("a", "", "pods: 1");
         pod("low", "");

@@ -83,6 +83,19 @@ class StatefulSetFaultsTest extends StatefulSetFixture {
     }
 
     @Test
+    void aParallelSetGivesUpNothingWhileItCannotCreateAPod() {
+        startWithReadySet("{" + PARALLEL + ", " + DELETING + "}");
+        patch(ApiKind.VOLUME_CLAIM, "data-web-0", "metadata: {finalizers: [example.com/hold]}");
+        delete(ApiKind.VOLUME_CLAIM, "data-web-0");
+        delete(ApiKind.POD, "web-0");
+
+        changeSpec("{replicas: 1}");
+
+        assertThat(names(ApiKind.POD)).containsExactly("web-1", "web-2");
+        assertThat(claimOwners()).containsOnly("");
+    }
+
+    @Test
     void anAdoptedPodWithoutTheClaimsOfTheSetIsNotReplaced() {
         create(
                 ApiKind.POD,
