@@ -347,6 +347,7 @@ public final class StoreServer implements AutoCloseable {
             throws IOException {
         Applier state = stored.state;
         RatisNode node = log.node;
+        // Before the services, whose reads and renewals go through a follower.
         var following =
                 resources.add(
                         "follower",

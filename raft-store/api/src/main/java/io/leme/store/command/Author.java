@@ -24,6 +24,9 @@ public record Author(Bytes encoded) {
     private static final int MAX_VERB_BYTES = 32;
     private static final int MAX_AUDIT_ID_BYTES = 64;
 
+    /// The store user of [#late]. Frozen.
+    private static final String LATE = "(copied late)";
+
     /// The order of the texts in the encoding.
     private static final int STORE_USER = 0;
 
@@ -72,6 +75,20 @@ public record Author(Bytes encoded) {
     /// For a caller that has said nothing about itself.
     public static Author ofStoreUser(String storeUser) {
         return of(storeUser, "", "", "", "", "");
+    }
+
+    /// Marks revisions that a follower has received up to `delayMillis` after they were written.
+    public static Author late(long delayMillis) {
+        return of(LATE, "", "", "", Long.toString(delayMillis), "");
+    }
+
+    /// The argument of [#late]; 0 for any other author.
+    public long delayMillis() {
+        try {
+            return storeUser().equals(LATE) ? Long.parseLong(auditId()) : 0;
+        } catch (NumberFormatException ofClient) {
+            return 0;
+        }
     }
 
     private static void write(ArrayOutput output, String text, int maxBytes) {

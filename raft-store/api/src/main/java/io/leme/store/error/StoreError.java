@@ -123,6 +123,16 @@ public enum StoreError {
             UNAVAILABLE,
             NOT_NOW,
             "this follower cannot reach its source or is behind it, only serializable reads work"),
+    USERS_OUTDATED(
+            FAILED_PRECONDITION,
+            NOT_NOW,
+            "the users of this follower are outdated, because its source has refused its"
+                    + " credentials; correct --follow-user or --follow-cert"),
+    SOURCE_HAS_WRITER(
+            PERMISSION_DENIED,
+            BAD_REQUEST,
+            "permission denied: the source has a single writer, start this follower with"
+                    + " the same --writer-identity"),
     FOLLOW_CONFLICT(FAILED_PRECONDITION, NOT_NOW, "the state of this follower has changed");
 
     private static final String PREFIX = "etcdserver: ";

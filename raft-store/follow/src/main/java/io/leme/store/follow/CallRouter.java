@@ -3,7 +3,6 @@ package io.leme.store.follow;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.leme.store.auth.AuthState;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.FollowState;
@@ -11,7 +10,6 @@ import io.leme.store.command.FollowState.Phase;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.wire.rpc.AuthStatusResponse;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;
 import io.leme.wire.rpc.ResponseHeader;
@@ -21,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -38,29 +35,27 @@ final class CallRouter implements AutoCloseable {
     /// About what a waiting call takes besides its request.
     private static final int CALL_BYTES = 8 << 10;
 
-    /// The longest time for which a source is assumed to still have no users.
-    private static final Duration USERS_INTERVAL = Duration.ofSeconds(1);
-
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
+    private static final Duration LONGEST_RETRY_PAUSE = Duration.ofSeconds(1);
 
     /// Short, because a fenced etcd never answers the renewal of an expired lease.
     private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(1);
 
+    final CallerRights rights;
+
     private final Replica replica;
     private final SourceMonitor monitor;
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final ExecutorService threads;
     private final Semaphore memory = new Semaphore((int) StoreBudget.ofHeap().requestBytes());
     private final SharedBarrier revision;
-    private final SharedBarrier users;
-    private volatile long usersNanos;
 
     CallRouter(Replica replica, SourceMonitor monitor) {
         this.replica = replica;
         this.monitor = monitor;
-        this.usersNanos = replica.nanos() - USERS_INTERVAL.toNanos();
+        this.threads = replica.newVirtualThreads();
         this.revision =
                 new SharedBarrier(() -> read(SourceMember::header, header -> header), threads);
-        this.users = new SharedBarrier(this::catchUpWithUsers, threads);
+        this.rights = new CallerRights(replica, this, threads);
     }
 
     <T> CompletableFuture<T> submit(int requestBytes, Supplier<T> call) {
@@ -79,38 +74,7 @@ final class CallRouter implements AutoCloseable {
 
     /// Waits until the permissions and the leases' keys here are as recent as those of the source.
     void awaitUsers() {
-        Waits.result(users.await());
-    }
-
-    /// Asking costs etcd a log entry, so a source without users is asked only once a second, and
-    /// not at all by a follower without credentials, which it would refuse by itself.
-    void awaitUsersIfAny() {
-        if (replica.parts.state().auth().hasUsers()
-                || replica.settings.login().isPresent()
-                || (replica.settings.certificate().isPresent()
-                        && replica.since(usersNanos).compareTo(USERS_INTERVAL) >= 0)) {
-            awaitUsers();
-        }
-    }
-
-    private void catchUpWithUsers() {
-        long startNanos = replica.nanos();
-        Optional<AuthStatusResponse> status =
-                read(SourceMember::authStatus, AuthStatusResponse::getHeader);
-        if (status.isPresent()
-                && !replica.entries.until(() -> hasUsers(status.get()), Replica.TIMEOUT)) {
-            throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);
-        }
-        usersNanos = startNanos;
-    }
-
-    /// Enabling authentication is the one change that keeps the auth revision.
-    private boolean hasUsers(AuthStatusResponse status) {
-        AuthState own = replica.parts.state().auth();
-        return !replica.state().isFollower()
-                || own.revision() > status.getAuthRevision()
-                || (own.revision() == status.getAuthRevision()
-                        && (own.enabled() || !status.getEnabled()));
+        rights.awaitCopy();
     }
 
     /// Does not wait during a promotion, because the lease would expire if that is aborted.
@@ -120,9 +84,11 @@ final class CallRouter implements AutoCloseable {
             throw new StoreErrorException(StoreError.FOLLOWER);
         }
         var request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-        return repeat((source, _) ->
-                source.call(LeaseGrpc.getLeaseKeepAliveMethod(), request, RENEWAL_TIMEOUT)
-                        .getTTL());
+        return repeat((source, _) -> {
+            rights.requireSameWriter(source);
+            return source.call(LeaseGrpc.getLeaseKeepAliveMethod(), request, RENEWAL_TIMEOUT)
+                    .getTTL();
+        });
     }
 
     /// Returns when this member has the revision of the response.
@@ -140,16 +106,29 @@ final class CallRouter implements AutoCloseable {
         for (SourceMember source = route(false, startNanos);
                 source != null;
                 source = route(false, startNanos)) {
+            Replica.Applied before = replica.applied();
             try {
-                return Optional.of(call.apply(source, replica.applied()));
+                return Optional.of(call.apply(source, before));
             } catch (StatusRuntimeException failure) {
+
                 if (failure.getStatus().getCode() == Status.Code.UNAVAILABLE) {
                     monitor.failed(source);
                 }
-                Waits.pause(RETRY_PAUSE);
+                backOff(startNanos, before.state());
             }
         }
         return Optional.empty();
+    }
+
+    /// Pauses for as long as the call has taken so far, which doubles the pauses. A promotion or an
+    /// abort ends the pause.
+    private void backOff(long startNanos, FollowState before) {
+        long nanos =
+                Math.clamp(
+                        replica.nanos() - startNanos,
+                        RETRY_PAUSE.toNanos(),
+                        LONGEST_RETRY_PAUSE.toNanos());
+        replica.changes.until(() -> !replica.state().equals(before), Duration.ofNanos(nanos));
     }
 
     /// Sends a write again only if the source has certainly not applied it.
@@ -165,20 +144,22 @@ final class CallRouter implements AutoCloseable {
                 source != null;
                 source = route(true, startNanos)) {
             authorize.run();
+            rights.requireSameWriter(source);
             Replica.Applied before = replica.applied();
             try {
                 A response = source.call(method, request, Replica.TIMEOUT);
                 awaitApplied(before, header.apply(response), StoreError.TIMEOUT);
                 return Optional.of(response);
             } catch (StatusRuntimeException failure) {
-                requireRepeatable(source, failure, before.state());
+                requireRepeatable(source, failure);
+                backOff(startNanos, before.state());
             }
         }
         return Optional.empty();
     }
 
-    private void requireRepeatable(
-            SourceMember source, StatusRuntimeException failure, FollowState before) {
+    /// A fence may be that of this cluster, which takes over or is about to remove it.
+    private void requireRepeatable(SourceMember source, StatusRuntimeException failure) {
         if (failure.getCause() instanceof ConnectException
                 || SourceMember.needsLogin(failure)
                 || SourceMember.is(failure, StoreError.AUTH_FAILED)) {
@@ -186,11 +167,8 @@ final class CallRouter implements AutoCloseable {
         } else if (!SourceMember.isResponse(failure)) {
             monitor.failed(source);
             throw new StoreErrorException(StoreError.TIMEOUT_CONNECTION_LOST);
-        } else if (SourceMember.is(failure, StoreError.CORRUPT, StoreError.FOLLOWER)
-                && !replica.current().fence().isInitial()) {
-            // The fence of this cluster: it takes over, or is about to remove it.
-            replica.changes.until(() -> !replica.state().equals(before), RETRY_PAUSE);
-        } else {
+        } else if (!SourceMember.is(failure, StoreError.CORRUPT, StoreError.FOLLOWER)
+                || replica.current().fence().isInitial()) {
             throw failure;
         }
     }

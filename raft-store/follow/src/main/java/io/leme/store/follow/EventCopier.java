@@ -122,6 +122,7 @@ final class EventCopier {
 
     private void copy(FollowChange.Events events) {
         try {
+            metadata.noteLeases(events);
             Waits.result(replica.copy(session, events));
             activeNanos = replica.nanos();
         } catch (StoreErrorException refused) {

@@ -1,5 +1,6 @@
 package io.leme.store.follow;
 
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
@@ -9,11 +10,12 @@ import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
+import io.leme.store.service.CallerAuthenticator;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatusRequest;
 import io.leme.wire.follow.PromoteRequest;
-import java.util.List;
+import io.leme.wire.follow.PromoteRequest.Action;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -24,16 +26,15 @@ final class FollowService extends FollowGrpc.FollowImplBase {
     private final Optional<Follower> follower;
     private final ResponseHeaderFactory headers;
     private final ReadIndex readIndex;
+    private final CallerAuthenticator callers;
+    private final String writer;
 
-    /// @param follower empty on a member without `--follow`
-    FollowService(
-            Applier state,
-            ReadIndex readIndex,
-            Optional<Follower> follower,
-            ResponseHeaderFactory headers) {
-        this.state = state;
-        this.readIndex = readIndex;
-        this.follower = follower;
+    FollowService(FollowerExtension member, ResponseHeaderFactory headers) {
+        this.state = member.state();
+        this.readIndex = member.readIndex();
+        this.follower = member.follower();
+        this.callers = member.callers();
+        this.writer = member.writer().orElse("");
         this.headers = headers;
     }
 
@@ -44,13 +45,13 @@ final class FollowService extends FollowGrpc.FollowImplBase {
 
     @Override
     public void promote(PromoteRequest request, StreamObserver<FollowStatus> observer) {
-        CompletableFuture<List<String>> warnings =
+        CompletableFuture<FollowStatus> remarks =
                 follower.isPresent()
-                        ? follower.get().promote(request)
-                        : readIndex.await().thenApply(_ -> List.of());
+                        ? promote(follower.get(), request)
+                        : readIndex.await().thenApply(_ -> FollowStatus.getDefaultInstance());
         var _ =
-                warnings.thenCompose(found ->
-                                status().thenApply(status -> status.addAllWarnings(found).build()))
+                remarks.thenCompose(found ->
+                                status().thenApply(status -> status.mergeFrom(found).build()))
                         .whenComplete((status, failure) -> {
                             if (failure == null) {
                                 Responder.send(status, observer);
@@ -62,10 +63,45 @@ final class FollowService extends FollowGrpc.FollowImplBase {
                         });
     }
 
+    private CompletableFuture<FollowStatus> promote(Follower member, PromoteRequest request) {
+        // Forked, so that a client that gives up does not look like a failure of the source.
+        Context context = Context.current().fork();
+        return member.promote(request, context.wrap(() -> authorize(member.router)))
+                .thenCompose(warnings ->
+                        member.router.submit(
+                                0,
+                                () -> remarks(member, request).addAllWarnings(warnings).build()));
+    }
+
+    /// A planned promotion needs a caller who is root at the source now. Other commands have to
+    /// work without the source, so the copied users decide about them.
+    private void authorize(CallRouter router) {
+        router.rights.current(callers).requireRoot();
+        router.repeat((source, _) -> {
+            router.rights.requireSameWriter(source);
+            return true;
+        });
+    }
+
+    private static FollowStatus.Builder remarks(Follower member, PromoteRequest request) {
+        FollowStatus.Builder remarks = FollowStatus.newBuilder();
+        if (request.getAction() == Action.PLAN && member.replica.state().isFollower()) {
+            remarks.addAllSettings(
+                    new UncopiedSettings(member.replica).lines(member.monitor.member()));
+            if (member.replica.outdatedUsers.areOutdated()) {
+                remarks.addWarnings(
+                        "users have changed at the source and were not copied, so old"
+                                + " passwords and rights become valid again");
+            }
+        }
+        return remarks;
+    }
+
     private static Status statusOf(Throwable failure) {
         return switch (failure) {
             case FollowException refused ->
                     Status.FAILED_PRECONDITION.withDescription(refused.getMessage());
+
             case StatusRuntimeException call ->
                     Status.UNAVAILABLE.withDescription(
                             "the source: " + FollowException.describe(call));
@@ -78,6 +114,7 @@ final class FollowService extends FollowGrpc.FollowImplBase {
         FollowStatus.Builder status =
                 FollowStatus.newBuilder()
                         .setHeader(headers.current())
+                        .setWriterIdentity(writer)
                         .setPhase(FollowStatus.Phase.valueOf(now.phase().name()))
                         .addAllSourceEndpoints(now.source().endpoints())
                         .setFence(now.fence().id())

@@ -157,6 +157,7 @@ final class FollowSession {
         LOG.info("taking a snapshot of {}", source.endpoint());
         loop.importing();
         try (var snapshot = new SourceSnapshot(replica)) {
+            long askedNanos = replica.nanos();
             EtcdContent content = snapshot.download(source);
             Sighting sighting = identity.sight(source);
             requireServed(content, header, sighting);
@@ -175,6 +176,7 @@ final class FollowSession {
             } else {
                 snapshot.replicate(content, id, false);
             }
+            replica.freshness.heard(askedNanos, replica.revision());
         }
     }
 

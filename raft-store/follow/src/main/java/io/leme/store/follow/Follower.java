@@ -1,8 +1,5 @@
 package io.leme.store.follow;
 
-import io.grpc.ServerInterceptors;
-import io.grpc.ServerServiceDefinition;
-import io.leme.store.apply.Applier;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.FollowState;
@@ -15,8 +12,6 @@ import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
-import io.leme.store.rpc.ClientPort;
-import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.LeaseOperations;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.telemetry.Metrics;
@@ -25,7 +20,6 @@ import io.leme.wire.follow.PromoteRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -52,13 +46,13 @@ public final class Follower implements AutoCloseable {
     private static final int MAX_PROMOTE_CALLS = 8;
 
     private final FollowerParts parts;
-    private final Replica replica;
+    final Replica replica;
     private final ExecutorService threads;
     private final Semaphore promoteCalls = new Semaphore(MAX_PROMOTE_CALLS);
     private final LeaderLoop loop;
-    private final SourceMonitor monitor;
+    final SourceMonitor monitor;
     private final FenceGuard guard;
-    private final CallRouter router;
+    final CallRouter router;
     private final CompletableFuture<Void> complete = new CompletableFuture<>();
 
     /// Only a former source may have data of its own.
@@ -207,7 +201,7 @@ public final class Follower implements AutoCloseable {
         return complete.copy();
     }
 
-    private boolean hasData() {
+    boolean hasData() {
         return parts.state().isComplete()
                 && (replica.state().phase() != Phase.NONE || isFormerSource());
     }
@@ -291,33 +285,14 @@ public final class Follower implements AutoCloseable {
         return parts.proposer().propose(command);
     }
 
-    /// Adds what following needs to the services of a member.
-    ///
-    /// @param follower empty on a member without `--follow`
-    public static ClientPort.Extension extension(
-            Optional<Follower> follower,
-            Applier state,
-            ReadIndex readIndex,
-            CallerAuthenticator callers) {
-        return (services, headers) -> {
-            List<ServerServiceDefinition> all = new ArrayList<>(services);
-            follower.map(it ->
-                            new ForwardingInterceptor(
-                                    it.replica, it.router, it::hasData, callers, headers))
-                    .ifPresent(interceptor ->
-                            all.replaceAll(
-                                    service -> ServerInterceptors.intercept(service, interceptor)));
-            all.add(new FollowService(state, readIndex, follower, headers).bindService());
-            return all;
-        };
-    }
-
-    CompletableFuture<List<String>> promote(PromoteRequest request) {
+    CompletableFuture<List<String>> promote(PromoteRequest request, Runnable authorize) {
         if (!promoteCalls.tryAcquire()) {
             return StoreError.TOO_MANY_REQUESTS.failedFuture();
         }
         return CompletableFuture.supplyAsync(
-                        () -> new Promotion(replica, monitor, router, loop, guard).run(request),
+                        () ->
+                                new Promotion(replica, monitor, router, loop, guard, authorize)
+                                        .run(request),
                         threads)
                 .whenComplete((_, _) -> promoteCalls.release());
     }

@@ -3,9 +3,9 @@ package io.leme.store.follow;
 import io.leme.store.apply.Applier;
 import io.leme.store.base.Ticker;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
-import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 public record FollowerParts(
         StoreSettings settings,
         Applier state,
-        Proposer proposer,
+        AuthoredProposer proposer,
         ReadIndex readIndex,
         Leadership leadership,
         PeerCalls peers,

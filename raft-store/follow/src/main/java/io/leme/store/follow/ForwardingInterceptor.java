@@ -28,7 +28,6 @@ import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
-import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.call.Statuses;
 import io.leme.store.rpc.convert.RequestChecks;
@@ -36,6 +35,7 @@ import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
+import io.leme.wire.rpc.AlarmRequest;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.LeaseGrantRequest;
@@ -72,7 +72,11 @@ final class ForwardingInterceptor implements ServerInterceptor {
                     "etcdserverpb.Lease/LeaseTimeToLive",
                     "etcdserverpb.Lease/LeaseLeases");
 
-    /// All that is served without a complete copy, when even the users may be missing.
+    /// Not diverted here, but some of their requests need a certificate too.
+    private static final Set<String> GUARDED =
+            Set.of("etcdserverpb.Lease/LeaseKeepAlive", "etcdserverpb.Maintenance/Alarm");
+
+    /// All that is served without a complete copy, or with outdated users.
     private static final Set<String> WITHOUT_DATA =
             Set.of(
                     "etcdserverpb.Auth/Authenticate",
@@ -97,12 +101,16 @@ final class ForwardingInterceptor implements ServerInterceptor {
     /// Bounds the memory for responses with many values.
     private final Semaphore largeResponses = new Semaphore(2, true);
 
+    private final CertificateGuard certificates;
+
     ForwardingInterceptor(
             Replica replica,
             CallRouter router,
             BooleanSupplier hasData,
             CallerAuthenticator callers,
-            ResponseHeaderFactory headers) {
+            ResponseHeaderFactory headers,
+            CertificateGuard certificates) {
+        this.certificates = certificates;
         this.replica = replica;
         this.router = router;
         this.hasData = hasData;
@@ -119,10 +127,36 @@ final class ForwardingInterceptor implements ServerInterceptor {
             call.close(Statuses.of(StoreError.FOLLOWER_INCOMPLETE), new Metadata());
             return new ServerCall.Listener<>() {};
         }
+        if (replica.outdatedUsers.areOutdated() && !WITHOUT_DATA.contains(method)) {
+            call.close(Statuses.of(StoreError.USERS_OUTDATED), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
         ServerCall.Listener<Q> service = next.startCall(call, metadata);
-        return replica.state().isFollower() && FORWARDED.contains(method)
-                ? new Diversion<>(call, service)
+        if (replica.state().isFollower() && FORWARDED.contains(method)) {
+            return certificates.guard(call, new Diversion<>(call, service), this::isPassedOn);
+        }
+        return GUARDED.contains(method)
+                ? certificates.guard(call, service, this::needsCertificate)
                 : service;
+    }
+
+    /// A standby refuses the writes of all callers alike.
+    private boolean isPassedOn(Object request) {
+        return !isLocal(request)
+                && (replica.settings.mode() == FollowSettings.Mode.FORWARDING
+                        || isLeaseRead(request));
+    }
+
+    /// An alarm stops the copying, and its end may replace the copy.
+    private boolean needsCertificate(Object request) {
+        return replica.state().isFollower()
+                && (request instanceof AlarmRequest alarm
+                        ? alarm.getAction() != AlarmRequest.AlarmAction.GET
+                        : isPassedOn(request));
+    }
+
+    private static boolean isLeaseRead(Object request) {
+        return request instanceof LeaseTimeToLiveRequest || request instanceof LeaseLeasesRequest;
     }
 
     /// A service acts when the client half-closes, so that event is held back until it is known who
@@ -202,7 +236,7 @@ final class ForwardingInterceptor implements ServerInterceptor {
     }
 
     private <Q, A> Optional<A> forward(MethodDescriptor<Q, A> method, Q request) {
-        if (request instanceof LeaseTimeToLiveRequest || request instanceof LeaseLeasesRequest) {
+        if (isLeaseRead(request)) {
             Optional<A> response = router.repeat((source, _) -> source.read(method, request));
             response.ifPresent(this::authorizeRead);
             return response;
@@ -211,7 +245,7 @@ final class ForwardingInterceptor implements ServerInterceptor {
         boolean large =
                 command instanceof TxnOperation operation && returnedValues(operation) > FEW_VALUES;
         if (large) {
-            Waits.acquire(largeResponses);
+            awaitRoom();
         }
         try {
             return router.write(
@@ -221,6 +255,17 @@ final class ForwardingInterceptor implements ServerInterceptor {
                     response -> headerOf((Message) response));
         } finally {
             largeResponses.release(large ? 1 : 0);
+        }
+    }
+
+    /// The queue is fair, and those that have waited too long leave it at once, so it needs no
+    /// timer.
+    private void awaitRoom() {
+        long startNanos = replica.nanos();
+        largeResponses.acquireUninterruptibly();
+        if (replica.since(startNanos).compareTo(Replica.TIMEOUT) > 0) {
+            largeResponses.release();
+            throw new StoreErrorException(StoreError.TOO_MANY_REQUESTS);
         }
     }
 
@@ -263,7 +308,7 @@ final class ForwardingInterceptor implements ServerInterceptor {
 
     private void authorize(Command command) {
         Caller caller = currentCaller();
-        AuthState auth = replica.parts.state().auth();
+        AuthState auth = caller.rights();
         if (!auth.enabled()) {
             return;
         }
@@ -298,8 +343,7 @@ final class ForwardingInterceptor implements ServerInterceptor {
     }
 
     private Caller currentCaller() {
-        router.awaitUsersIfAny();
-        return CallerCredentials.caller(callers);
+        return router.rights.current(callers);
     }
 
     private static ResponseHeader headerOf(Message response) {

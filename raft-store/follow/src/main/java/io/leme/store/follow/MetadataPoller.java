@@ -4,6 +4,7 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.ReadView;
@@ -13,16 +14,22 @@ import io.leme.wire.rpc.LeaseLeasesRequest;
 import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,14 +38,31 @@ import org.slf4j.LoggerFactory;
 final class MetadataPoller {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataPoller.class);
     private static final int LEASES_PER_COMMAND = 10_000;
-    private static final int CONCURRENT_CALLS = 64;
+
+    /// The least and the most known leases whose TTLs a poll reads again.
+    private static final int MIN_REREAD = 16;
+
+    private static final int MAX_REREAD = 256;
+
+    /// How long the writes that a promotion holds wait for TTLs to be read again.
+    private static final Duration MAX_REREAD_TIME = Duration.ofSeconds(3);
 
     private final Replica replica;
     private final SourceMember source;
     private final long session;
 
-    /// The granted seconds of the source's leases. They never change, unless an id is reused.
-    private final Map<Long, Long> ttls = new HashMap<>();
+    /// The granted seconds of the source's leases, in the order in which they are read again. An id
+    /// may be revoked and granted with another TTL between two polls.
+    private final SequencedMap<Long, Long> ttls = new LinkedHashMap<>();
+
+    /// Leases that have got a key since the last poll, and so are read first. Filled by the thread
+    /// that copies events.
+    private final Set<Long> used = ConcurrentHashMap.newKeySet();
+
+    /// The index of an etcd's log if it has had no entry since that of the last AuthStatus.
+    private long quietIndex = -1;
+
+    private @Nullable Boolean isEtcd;
 
     private long sourceCompacted = 1;
 
@@ -48,14 +72,24 @@ final class MetadataPoller {
         this.session = session;
     }
 
-    /// Makes the next poll ask for each TTL again, if that takes only a few round trips.
-    void forgetTtlsIfFew() {
-        if (ttls.size() <= 2 * CONCURRENT_CALLS) {
-            ttls.clear();
+    void noteLeases(FollowChange.Events events) {
+        for (KeyVersion version : events.versions()) {
+            if (version.kv().lease() != 0 && used.size() < LEASES_PER_COMMAND) {
+                used.add(version.kv().lease());
+            }
         }
     }
 
     void copyLeases() {
+        copyLeases(Math.min(MAX_REREAD, MIN_REREAD + used.size()));
+    }
+
+    /// For a fenced source, whose leases no longer change.
+    void copyAllLeases() {
+        copyLeases(Integer.MAX_VALUE);
+    }
+
+    private void copyLeases(int reread) {
         Set<Long> ids =
                 source
                         .read(
@@ -67,10 +101,8 @@ final class MetadataPoller {
                         .collect(Collectors.toCollection(HashSet::new));
         ttls.keySet().retainAll(ids);
         ids.removeAll(ttls.keySet());
-        ids.stream()
-                .gather(Gatherers.mapConcurrent(CONCURRENT_CALLS, this::lease))
-                .filter(lease -> lease.ttlSeconds() > 0)
-                .forEach(lease -> ttls.put(lease.id(), lease.ttlSeconds()));
+        readAgain(reread);
+        readTtls(ids);
         Map<Long, Long> missing = new HashMap<>(ttls);
         List<Long> ended = new ArrayList<>();
         try (ReadView view = replica.parts.state().open()) {
@@ -87,6 +119,34 @@ final class MetadataPoller {
                         .map(each -> new GrantLease(each.getKey(), each.getValue()))
                         .toList();
         commands(granted, ended).forEach(this::copy);
+    }
+
+    private void readAgain(int count) {
+        for (Long id : List.copyOf(used)) {
+            used.remove(id);
+            Long ttl = ttls.get(id);
+            if (ttl != null) {
+                ttls.putFirst(id, ttl);
+            }
+        }
+        long startNanos = replica.nanos();
+        List<Long> due = ttls.keySet().stream().limit(count).toList();
+        for (int done = 0; done < due.size(); done += MAX_REREAD) {
+            if (replica.since(startNanos).compareTo(MAX_REREAD_TIME) > 0) {
+                LOG.warn("{} leases keep the time to live of an earlier poll", due.size() - done);
+                return;
+            }
+            readTtls(due.subList(done, Math.min(due.size(), done + MAX_REREAD)));
+        }
+    }
+
+    private void readTtls(Collection<Long> ids) {
+        for (GrantLease lease : ConcurrentCalls.map(replica, ids, this::lease)) {
+            ttls.remove(lease.id());
+            if (lease.ttlSeconds() > 0) {
+                ttls.put(lease.id(), lease.ttlSeconds());
+            }
+        }
     }
 
     /// With a TTL of 0 if it has ended.
@@ -107,21 +167,50 @@ final class MetadataPoller {
         return all.stream().skip(index * LEASES_PER_COMMAND).limit(LEASES_PER_COMMAND).toList();
     }
 
+    /// AuthStatus costs etcd a log entry, so it is asked only if its log has grown. A Leme reads it
+    /// without one.
     void copyUsers() {
-        if (replica.settings.mode() != FollowSettings.Mode.VIEW) {
+        if (replica.settings.mode() == FollowSettings.Mode.VIEW) {
+            return;
+        }
+        if (isEtcd == null) {
+            isEtcd = !source.followStatus().hasHeader();
+        }
+        long index = isEtcd ? source.status().getRaftIndex() : 0;
+        if (index != quietIndex) {
             copyUsers(source.authStatus());
+            quietIndex = index + 1;
         }
     }
 
-    /// Takes a snapshot after a change, because no other call returns the hashes of passwords.
+    /// Takes a snapshot if a password may have changed, because no other call returns the hashes.
     void copyUsers(AuthStatusResponse status) {
         AuthState own = replica.parts.state().auth();
-        if (own.revision() == status.getAuthRevision() && own.enabled() == status.getEnabled()) {
+        if (SourceRights.isCopied(status, own)) {
             return;
         }
-        LOG.info("users or roles have changed at the source, reading them from a snapshot");
-        try (var snapshot = new SourceSnapshot(replica)) {
-            copy(new FollowChange.Users(AuthTable.encode(snapshot.download(source).auth())));
+        if (status.getAuthRevision() < own.revision()) {
+            // The users of a source that has lost its data would leave the copy open to all.
+            throw new FollowException.Diverged(
+                    "the users of the source are older than the copied ones");
+        }
+        Optional<SourceRights> rights =
+                SourceRights.read(replica, source, status).filter(SourceRights::isComplete);
+        AuthState users = rights.map(SourceRights::current).orElseGet(this::downloadUsers);
+        if (users.revision() < status.getAuthRevision()) {
+            throw new FollowException("the snapshot of the source lacks its latest users");
+        }
+        copy(new FollowChange.Users(AuthTable.encode(users)));
+    }
+
+    /// On a connection of its own, so that events do not wait behind the snapshot.
+    private AuthState downloadUsers() {
+        LOG.info("users have changed at the source, reading them from a snapshot");
+        try (var snapshot = new SourceSnapshot(replica);
+                var connection = replica.connect(source.endpoint())) {
+            // Logs in.
+            connection.header();
+            return snapshot.download(connection).auth();
         } catch (IOException failure) {
             throw new FollowException(
                     "cannot copy the users of the source: " + failure.getMessage());

@@ -130,6 +130,10 @@ public final class PromoteCommand implements AutoCloseable {
                       4. Take writes at the same revision. Watches and leases continue.
                     """);
         }
+        if (plan.getSettingsCount() > 0) {
+            out.println("Settings are not copied. Compare these with the flags of the source:");
+            plan.getSettingsList().forEach(setting -> out.println("  " + setting));
+        }
         warn(plan);
     }
 

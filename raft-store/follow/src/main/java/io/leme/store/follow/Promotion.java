@@ -19,12 +19,15 @@ import java.util.Optional;
 /// Plans, begins and aborts a promotion on the member that an operator has called. The leader does
 /// the rest ([Switchover]), so nothing depends on the caller once it has begun. Throws
 /// [FollowException] for a request that would not be safe.
+///
+/// @param authorize throws unless the caller is root at the source now
 record Promotion(
         Replica replica,
         SourceMonitor monitor,
         CallRouter router,
         LeaderLoop loop,
-        FenceGuard guard) {
+        FenceGuard guard,
+        Runnable authorize) {
     /// Writes wait no longer than this for a promotion, which is then aborted.
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -94,9 +97,7 @@ record Promotion(
         // A connection of its own, because the monitor gives up one on which a hash blocks reads.
         try (var hashed = replica.connect(source.endpoint())) {
             new KeyComparison(replica, hashed).compareHashes(0);
-            warnings.addAll(
-                    new SourceClients(replica.settings)
-                            .warnings(hashed.members().getMembersList()));
+            warnings.addAll(new SourceClients(replica).warnings(hashed.members().getMembersList()));
         }
         return warnings;
     }
@@ -161,6 +162,7 @@ record Promotion(
             throw new FollowException(Follower.DIVERGED);
         }
         router.awaitUsers();
+        authorize.run();
     }
 
     private void promote(Fence planned) {

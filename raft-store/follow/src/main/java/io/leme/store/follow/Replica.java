@@ -1,6 +1,7 @@
 package io.leme.store.follow;
 
 import io.grpc.StatusRuntimeException;
+import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
@@ -40,6 +41,8 @@ final class Replica {
 
     final FollowerParts parts;
     final FollowSettings settings;
+    final Freshness freshness;
+    final OutdatedUsers outdatedUsers;
 
     /// Signalled after each entry.
     final Waits entries;
@@ -65,6 +68,8 @@ final class Replica {
         this.settings = settings;
         this.entries = newWaits();
         this.changes = newWaits();
+        this.freshness = new Freshness(parts.ticker(), this::applied);
+        this.outdatedUsers = new OutdatedUsers(this);
     }
 
     synchronized void refresh() {
@@ -213,7 +218,12 @@ final class Replica {
             if (command.needsSpace()) {
                 parts.quota().accept(EnvelopeCodec.encodedSize(command));
             }
-            return parts.proposer().propose(command);
+            return parts.proposer()
+                    .propose(
+                            command,
+                            content instanceof FollowChange.Events
+                                    ? freshness.author()
+                                    : Author.NONE);
         });
     }
 

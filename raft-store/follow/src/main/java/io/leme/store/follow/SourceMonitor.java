@@ -104,6 +104,7 @@ final class SourceMonitor implements Runnable {
             if (failure instanceof StatusRuntimeException refused
                     && !SourceMember.isTransient(refused)
                     && !SourceMember.is(refused, StoreError.NOT_FOR_LEARNERS)) {
+                replica.outdatedUsers.failed(endpoint, refused);
                 // Checking a wrong password is costly for the source.
                 replica.pause(Replica.TIMEOUT);
             }
@@ -121,10 +122,12 @@ final class SourceMonitor implements Runnable {
             while (isNeeded() && (!used || source.equals(member()))) {
                 beginMeasurement();
                 Replica.Applied before = replica.applied();
+                long askedNanos = replica.nanos();
                 ResponseHeader header = source.header();
                 if (!identity.hasClusterId(header)) {
                     return;
                 }
+                replica.outdatedUsers.accepted(source);
                 boolean continues =
                         before.state().isCurrentCopy()
                                 && CallRouter.continues(before, header)
@@ -145,6 +148,7 @@ final class SourceMonitor implements Runnable {
                 if (fencedByOther || !continues) {
                     return;
                 }
+                replica.freshness.heard(askedNanos, header.getRevision());
                 if (!used) {
                     used = true;
                     healthy.set(source);

@@ -66,8 +66,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
                                 CompletableFuture.supplyAsync(
                                         () -> comparison.compareHashes(last), threads))
                         : Optional.empty();
-        metadata.forgetTtlsIfFew();
-        metadata.copyLeases();
+        metadata.copyAllLeases();
         metadata.copyUsers(Waits.result(users));
         String outcome =
                 hashes.filter(it ->

@@ -8,8 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -64,20 +62,6 @@ final class Waits {
 
     private synchronized void leave() {
         waiting.remove(Thread.currentThread());
-    }
-
-    static void acquire(Semaphore permits) {
-        try {
-            if (!permits.tryAcquire(Replica.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new StoreErrorException(StoreError.TOO_MANY_REQUESTS);
-            }
-        } catch (InterruptedException _) {
-            throw stopped();
-        }
-    }
-
-    static void pause(Duration time) {
-        new Waits(FollowThreads.SYSTEM, Ticker.SYSTEM).until(() -> false, time);
     }
 
     /// Throws what the future has failed with.

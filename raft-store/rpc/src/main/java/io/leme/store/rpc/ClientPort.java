@@ -16,6 +16,7 @@ import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.MalformedRequests;
 import io.leme.store.rpc.call.OpenStreams;
+import io.leme.store.rpc.call.Staleness;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
@@ -91,6 +92,9 @@ public final class ClientPort implements AutoCloseable {
     public interface Extension {
         List<ServerServiceDefinition> apply(
                 List<ServerServiceDefinition> services, ResponseHeaderFactory headers);
+
+        /// Must not block.
+        Staleness staleness();
     }
 
     /// The services that maintain the member.
@@ -113,7 +117,8 @@ public final class ClientPort implements AutoCloseable {
                 new OpenStreams(
                         environment.leadership(),
                         environment.ticker(),
-                        settings.cluster().electionTimeout());
+                        settings.cluster().electionTimeout(),
+                        services.extension()::staleness);
         grpc = new GrpcServices(settings, services, environment, streams);
         List<ServerServiceDefinition> basic = grpc.basic(buffers::isFull);
         loopbacks.add(grpc.recipeLoopback(basic));

@@ -216,6 +216,7 @@ final class GrpcServices {
                 basic,
                 List.of(
                         traffic,
+                        new RequireLeaderInterceptor(environment.leadership()),
                         new AuthInterceptor(services.callers(), CredentialsForwarder::commonName),
                         AuthorInterceptor.forForwardedCalls()),
                 maxMessageBytes(settings));

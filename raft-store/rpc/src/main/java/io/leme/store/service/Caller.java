@@ -33,6 +33,19 @@ public final class Caller {
         return identity;
     }
 
+    /// The users and roles by which this caller is checked.
+    public AuthState rights() {
+        return auth.get();
+    }
+
+    /// The same user under later rights. A token that is outdated already stays so.
+    public Caller under(AuthState later) {
+        boolean valid = identity.authRevision() >= rights().revision();
+        return new Caller(
+                () -> later,
+                valid ? new CallerIdentity(identity.user(), later.revision()) : identity);
+    }
+
     public void requireRead(Range range) {
         requireRead(range.range());
         requireKnownRevision();

@@ -5,8 +5,8 @@ import io.leme.store.base.Ticker;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.FatalErrorHandler;
-import io.leme.store.consensus.Proposer;
 import io.leme.store.follow.FollowThreads;
 import io.leme.store.follow.Follower;
 import io.leme.store.follow.FollowerParts;
@@ -34,7 +34,7 @@ public final class MemberFollowing implements AutoCloseable {
             StoreSettings settings,
             RatisNode node,
             Applier state,
-            Proposer proposer,
+            AuthoredProposer proposer,
             RandomGenerator random) {
         this.settings = settings;
         this.node = node;
@@ -45,7 +45,8 @@ public final class MemberFollowing implements AutoCloseable {
                         .map(follow -> new Follower(parts(follow, proposer, random), follow));
     }
 
-    private FollowerParts parts(FollowSettings follow, Proposer proposer, RandomGenerator random) {
+    private FollowerParts parts(
+            FollowSettings follow, AuthoredProposer proposer, RandomGenerator random) {
         return new FollowerParts(
                 settings,
                 state,

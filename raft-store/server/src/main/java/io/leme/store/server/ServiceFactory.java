@@ -14,6 +14,7 @@ import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.follow.Follower;
+import io.leme.store.follow.FollowerExtension;
 import io.leme.store.lease.LeaseClock;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.offline.bolt.BoltWriter;
@@ -117,7 +118,12 @@ public final class ServiceFactory {
                 hub,
                 new UsersAndRoles(state::auth, asCaller::bound, node.readIndex(), secrets(signed)),
                 callers,
-                Follower.extension(follower, state, node.readIndex(), callers));
+                new FollowerExtension(
+                        follower,
+                        state,
+                        node.readIndex(),
+                        callers,
+                        settings.member().security().writerIdentity()));
     }
 
     private KeyValueOperations keyValues(Proposer asCaller, ReadIndex readIndex) {

@@ -79,6 +79,11 @@ final class Replay {
                                     obstacle().orElse("the archive ends earlier"),
                                     log.moment(reached.revision(), state.revisionMillis())));
         }
+        if (point instanceof RestorePoint.AtTime(long millis) && state.isFollower()) {
+            return new ArrivalGap(state, millis)
+                    .find(archive, timeline.timeline(), log)
+                    .flatMap(this::refusal);
+        }
         return Optional.empty();
     }
 

@@ -91,6 +91,10 @@ final class ReplayedState implements AutoCloseable {
         return applier.applied();
     }
 
+    boolean isFollower() {
+        return applier.follow().state().isFollower();
+    }
+
     StateHash hash() {
         return applier.stateHash();
     }
@@ -100,6 +104,7 @@ final class ReplayedState implements AutoCloseable {
         try (ReadView view = applier.open()) {
             return new Stamps(view)
                     .of(view.revision())
+                    .filter(stamp -> !stamp.isLate())
                     .map(Stamp::timeMillis)
                     .orElse(Envelope.NO_TIME);
         }
@@ -182,7 +187,7 @@ final class ReplayedState implements AutoCloseable {
         DurableFiles.deleteTree(before);
     }
 
-    private static List<Envelope> envelopes(CommittedEntry entry) {
+    static List<Envelope> envelopes(CommittedEntry entry) {
         ByteBuffer bytes = entry.envelopes().duplicate();
         return bytes.hasRemaining() ? EnvelopeCodec.decode(bytes) : List.of();
     }

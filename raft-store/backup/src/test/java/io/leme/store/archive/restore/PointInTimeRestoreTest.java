@@ -20,6 +20,7 @@ import io.leme.store.archive.restore.RestorePoint.End;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
+import io.leme.store.command.Author;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
@@ -292,6 +293,23 @@ final class PointInTimeRestoreTest {
         assertRefused(new AtRevision(26), "a forced promotion", "revision 1000");
         assertThat(restore(new AtRevision(1000)).revision()).isEqualTo(1000);
         assertThat(restore(new AtRevision(1001)).revision()).isEqualTo(1001);
+    }
+
+    @Test
+    void aTimeAtWhichAFollowerWasBehindIsRefused() throws IOException {
+        becomeFollower();
+        sample.append(16_000, events(true, event(26, 0)));
+        sample.append(
+                18_000, new FollowChange.Copy(0, new FollowChange.Leases(List.of(), List.of())));
+        assertThat(restore(new AtTime(17_000)).revision()).isEqualTo(26);
+        assertThat(lines).anyMatch(line -> line.contains("may have had revisions after 26"));
+
+        sample.append(19_000, events(true, event(27, 0)), Author.late(2000));
+
+        assertRefused(new AtTime(17_000), "behind its source", "--at-revision");
+        assertThat(restore(new AtTime(16_999)).revision()).isEqualTo(26);
+        assertThat(restore(new AtTime(19_000)).revision()).isEqualTo(27);
+        assertThat(lines).endsWith("reached revision 27");
     }
 
     private FollowState becomeFollower() throws IOException {

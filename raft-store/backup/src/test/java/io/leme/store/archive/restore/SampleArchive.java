@@ -136,10 +136,16 @@ public final class SampleArchive {
 
     /// Adds an entry after the head, in a segment of its own.
     void append(long time, Command command) throws IOException {
+        append(time, command, Author.NONE);
+    }
+
+    void append(long time, Command command, Author author) throws IOException {
+        var envelope = new Envelope(1, time, time, List.of(command), List.of(author));
         int index = log.size();
         log.add(
                 new CommittedEntry(
-                        new LogPosition(TERM, index), ByteBuffer.wrap(envelope(time, command))));
+                        new LogPosition(TERM, index),
+                        ByteBuffer.wrap(EnvelopeCodec.encode(envelope))));
         writeSegment(index, index, TERM);
     }
 

@@ -36,6 +36,11 @@ public record CallerCredentials(Optional<String> token, Optional<String> commonN
                 .map(text -> text.startsWith(BEARER) ? text.substring(BEARER.length()) : text);
     }
 
+    /// Whether a login has identified the caller of the current call, and not a certificate.
+    public static boolean hasToken() {
+        return current().token.isPresent();
+    }
+
     static CallerCredentials current() {
         return CURRENT.get();
     }

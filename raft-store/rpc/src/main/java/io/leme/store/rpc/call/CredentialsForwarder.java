@@ -29,6 +29,7 @@ public final class CredentialsForwarder implements ClientInterceptor {
         current.commonName()
                 .ifPresent(name -> headers.put(COMMON_NAME, name.getBytes(StandardCharsets.UTF_8)));
         AuthorInterceptor.forward(AuthorInterceptor.current(), headers);
+        RequireLeaderInterceptor.forward(headers);
         return MetadataUtils.newAttachHeadersInterceptor(headers)
                 .interceptCall(method, options, next);
     }

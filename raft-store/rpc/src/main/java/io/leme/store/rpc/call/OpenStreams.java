@@ -7,6 +7,7 @@ import io.leme.store.error.StoreError;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /// The open streams of clients. They are ended when the server stops or steps aside; a stream whose
 /// client requires a leader (metadata `hasleader`) also ends when there has been no leader for
@@ -14,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class OpenStreams {
     private final Leadership leadership;
     private final Ticker ticker;
+    private final Supplier<Staleness> staleness;
     private final long leaderTimeoutNanos;
     private final Set<Stream> streams = ConcurrentHashMap.newKeySet();
     private volatile long leaderSeenAtNanos;
@@ -25,13 +27,25 @@ public final class OpenStreams {
         void end(Status status);
 
         boolean requiresLeader();
+
+        /// Called repeatedly while the data of this member is not current.
+        default void endIfStale() {}
     }
 
-    public OpenStreams(Leadership leadership, Ticker ticker, Duration electionTimeout) {
+    public OpenStreams(
+            Leadership leadership,
+            Ticker ticker,
+            Duration electionTimeout,
+            Supplier<Staleness> staleness) {
+        this.staleness = staleness;
         this.leadership = leadership;
         this.ticker = ticker;
         this.leaderTimeoutNanos = 3 * electionTimeout.toNanos();
         this.leaderSeenAtNanos = ticker.nanos();
+    }
+
+    public Staleness staleness() {
+        return staleness.get();
     }
 
     public void add(Stream stream) {
@@ -41,6 +55,9 @@ public final class OpenStreams {
     /// Has to be called several times per election timeout.
     public void check() {
         streams.removeIf(stream -> !stream.isOpen());
+        if (staleness() != Staleness.CURRENT) {
+            streams.forEach(Stream::endIfStale);
+        }
         if (leadership.leader().isPresent()) {
             leaderSeenAtNanos = ticker.nanos();
         } else if (ticker.nanos() - leaderSeenAtNanos > leaderTimeoutNanos) {

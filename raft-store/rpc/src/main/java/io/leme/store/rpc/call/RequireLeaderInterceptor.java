@@ -27,6 +27,13 @@ public final class RequireLeaderInterceptor implements ServerInterceptor {
         return REQUIRED.get();
     }
 
+    /// Passes the requirement of the current stream on to a call that is made for it.
+    static void forward(Metadata headers) {
+        if (appliesToCurrentCall()) {
+            headers.put(HAS_LEADER, "true");
+        }
+    }
+
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata metadata, ServerCallHandler<ReqT, RespT> next) {
@@ -36,6 +43,9 @@ public final class RequireLeaderInterceptor implements ServerInterceptor {
         if (leadership.leader().isEmpty()) {
             call.close(Statuses.of(StoreError.NO_LEADER), new Metadata());
             return new ServerCall.Listener<>() {};
+        }
+        if (call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+            return next.startCall(call, metadata);
         }
         return Contexts.interceptCall(
                 Context.current().withValue(REQUIRED, true), call, metadata, next);

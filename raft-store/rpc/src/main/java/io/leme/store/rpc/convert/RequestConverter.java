@@ -6,6 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Permission;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Range.RevisionBounds;
@@ -14,6 +15,8 @@ import io.leme.store.command.TxnCompare;
 import io.leme.store.command.TxnCompare.Operand;
 import io.leme.store.command.TxnCompare.Relation;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
@@ -195,5 +198,17 @@ public final class RequestConverter {
 
         @Override
         public void write(ByteBuffer value) {}
+    }
+
+    public static Permission permission(io.leme.wire.auth.Permission permission) {
+        Permission.Kind kind =
+                switch (permission.getPermType()) {
+                    case READ -> Permission.Kind.READ;
+                    case WRITE -> Permission.Kind.WRITE;
+                    case READWRITE -> Permission.Kind.READ_WRITE;
+                    case UNRECOGNIZED ->
+                            throw new StoreErrorException(StoreError.INVALID_AUTH_MANAGEMENT);
+                };
+        return new Permission(kind, keyRange(permission.getKey(), permission.getRangeEnd()));
     }
 }

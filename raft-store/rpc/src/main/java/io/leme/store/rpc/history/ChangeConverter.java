@@ -99,7 +99,10 @@ final class ChangeConverter {
                 Change.newBuilder()
                         .setEvent(ProtobufEventEncoder.message(change.event(), true))
                         .setSubRevision(Math.toIntExact(change.sub()));
-        change.stamp().map(ChangeConverter::withAuthor).ifPresent(message::setStamp);
+        change.stamp()
+                .filter(stamp -> !stamp.isLate())
+                .map(ChangeConverter::withAuthor)
+                .ifPresent(message::setStamp);
         return message.build();
     }
 
@@ -120,6 +123,7 @@ final class ChangeConverter {
     static io.leme.wire.history.Stamp.Builder withoutAuthor(Stamp stamp) {
         return io.leme.wire.history.Stamp.newBuilder()
                 .setTimeMillis(stamp.timeMillis())
+                .setLate(stamp.isLate())
                 .setHistoryBytes(stamp.historyBytes());
     }
 }

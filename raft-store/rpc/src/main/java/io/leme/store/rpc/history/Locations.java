@@ -37,6 +37,12 @@ final class Locations {
                         .setOldest(at(Math.max(1, view.compactRevision()), stamps))
                         .setNewest(newest);
         found.ifPresent(response::setFound);
+        if (request.hasTimeMillis() && found.isPresent()) {
+            response.setUncertain(
+                    stamps.of(found.get().getRevision() + 1)
+                            .filter(next -> next.mayPrecede(request.getTimeMillis()))
+                            .isPresent());
+        }
         stamps.oldest().map(Locations::moment).ifPresent(response::setOldestStamped);
         return response;
     }

@@ -7,7 +7,6 @@ import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthUser;
 import io.leme.store.auth.Passwords;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.Permission.Kind;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -18,7 +17,6 @@ import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.UsersAndRoles;
-import io.leme.wire.auth.Permission;
 import io.leme.wire.rpc.AuthDisableRequest;
 import io.leme.wire.rpc.AuthDisableResponse;
 import io.leme.wire.rpc.AuthEnableRequest;
@@ -325,16 +323,6 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
         if (!request.hasPerm()) {
             throw new StoreErrorException(StoreError.PERMISSION_NOT_GIVEN);
         }
-        Permission permission = request.getPerm();
-        Kind kind =
-                switch (permission.getPermType()) {
-                    case READ -> Kind.READ;
-                    case WRITE -> Kind.WRITE;
-                    case READWRITE -> Kind.READ_WRITE;
-                    case UNRECOGNIZED ->
-                            throw new StoreErrorException(StoreError.INVALID_AUTH_MANAGEMENT);
-                };
-        return new io.leme.store.command.Permission(
-                kind, RequestConverter.keyRange(permission.getKey(), permission.getRangeEnd()));
+        return RequestConverter.permission(request.getPerm());
     }
 }

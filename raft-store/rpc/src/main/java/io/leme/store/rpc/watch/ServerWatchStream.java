@@ -4,10 +4,12 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.OpenStreams;
 import io.leme.store.rpc.call.RequireLeaderInterceptor;
+import io.leme.store.rpc.call.Staleness;
 import io.leme.store.rpc.call.Statuses;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.telemetry.CallMetrics;
@@ -23,6 +25,7 @@ import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchCreateRequest.FilterType;
 import io.leme.wire.rpc.WatchRequest;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /// One client's watch stream. A client that half-closes the stream goes on watching, as in etcd.
 ///
@@ -44,6 +47,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     private final HubWatchStream stream;
     private final CallerAuthenticator callers;
     private final WatchTraffic traffic;
+    private final Supplier<Staleness> staleness;
     private final Future<?> progressTimer;
     private final boolean requiresLeader;
     private volatile boolean ended;
@@ -54,13 +58,15 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
             WatchHub hub,
             CallerAuthenticator callers,
             ProgressTimer timer,
-            WatchTraffic traffic) {
+            WatchTraffic traffic,
+            Supplier<Staleness> staleness) {
+        this.staleness = staleness;
         this.call = call;
         this.writer = writer;
         this.callers = callers;
         this.traffic = traffic;
         this.stream = hub.open(this);
-        this.progressTimer = timer.start(stream::tick);
+        this.progressTimer = timer.start(this::tick);
         this.requiresLeader = RequireLeaderInterceptor.appliesToCurrentCall();
         writer.start(stream::ready, () -> end(BROKEN));
         call.request(REQUESTS_AHEAD);
@@ -68,12 +74,45 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
 
     @Override
     public void onMessage(WatchRequest request) {
+        Staleness now = staleness.get();
+        if (endsAt(now)) {
+            return;
+        }
         switch (request.getRequestUnionCase()) {
             case CREATE_REQUEST -> create(watchRequest(request.getCreateRequest()));
             case CANCEL_REQUEST -> stream.cancel(request.getCancelRequest().getWatchId());
-            case PROGRESS_REQUEST -> stream.requestProgress();
+            case PROGRESS_REQUEST -> {
+                if (now == Staleness.CURRENT) {
+                    stream.requestProgress();
+                } else {
+                    stream.ignore();
+                }
+            }
             case REQUESTUNION_NOT_SET -> stream.ignore();
         }
+    }
+
+    /// Clients take a progress notification as proof that they have missed nothing.
+    private void tick() {
+        if (staleness.get() == Staleness.CURRENT) {
+            stream.tick();
+        }
+    }
+
+    @Override
+    public void endIfStale() {
+        endsAt(staleness.get());
+    }
+
+    /// A follower without its source is like a member without a leader. Clients know that error by
+    /// its text.
+    private boolean endsAt(Staleness now) {
+        boolean outdated = now == Staleness.USERS_OUTDATED;
+        boolean ends = outdated || (now == Staleness.BEHIND && requiresLeader);
+        if (ends) {
+            end(Statuses.of(outdated ? StoreError.USERS_OUTDATED : StoreError.NO_LEADER));
+        }
+        return ends;
     }
 
     /// Permission is checked when the watcher is created, and not again: as in etcd, a watcher goes

@@ -81,7 +81,8 @@ public final class WatchService implements BindableService {
                         .orElseGet(() -> new GrpcWatchWriter(call));
         var traffic = new WatchTraffic(meter, new CallOrigin(call, metadata, callers));
         ServerWatchStream opened =
-                new ServerWatchStream(call, writer, hub, callers, timer, traffic);
+                new ServerWatchStream(
+                        call, writer, hub, callers, timer, traffic, streams::staleness);
         streams.add(opened);
         return opened;
     }

@@ -46,6 +46,17 @@ final class LocationsTest {
     }
 
     @Test
+    void aTimeIsUncertainWhileALateRevisionMayHaveExisted() {
+        state.applyAt(100, Author.late(20), StateUnderTest.put("a", "v"));
+
+        assertThat(
+                        LongStream.of(65, 79, 80, 99, 100)
+                                .filter(time -> find(request().setTimeMillis(time)).getUncertain()))
+                .containsExactly(80L, 99L);
+        assertThat(find(request()).getNewest().getStamp().getLate()).isTrue();
+    }
+
+    @Test
     void aSizeFindsTheOldestRevisionWithNoMoreHistoryAfterIt() {
         long each = find(request().setRevision(4)).getFound().getStamp().getHistoryBytes();
 

@@ -72,11 +72,17 @@ public final class WireClient implements AutoCloseable {
 
     /// Opens a stream in both directions; it lives until closed or until the member ends it.
     public <Q, A> WireStream<Q, A> open(MethodDescriptor<Q, A> method) {
+        return open(method, new Metadata());
+    }
+
+    public <Q, A> WireStream<Q, A> open(MethodDescriptor<Q, A> method, Metadata headers) {
         forgetFailedConnects();
         var stream = new WireStream<Q, A>();
         stream.attach(
                 ClientCalls.asyncBidiStreamingCall(
-                        channel.newCall(method, CallOptions.DEFAULT), stream));
+                        MetadataUtils.newAttachHeadersInterceptor(headers)
+                                .interceptCall(method, CallOptions.DEFAULT, channel),
+                        stream));
         return stream;
     }
 

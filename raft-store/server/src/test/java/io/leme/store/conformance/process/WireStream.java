@@ -29,6 +29,12 @@ public final class WireStream<Q, A> implements StreamObserver<A>, AutoCloseable 
         }
     }
 
+    public void halfClose() {
+        if (requests != null) {
+            requests.onCompleted();
+        }
+    }
+
     /// Everything received so far, oldest first.
     public synchronized List<A> received() {
         return List.copyOf(received);

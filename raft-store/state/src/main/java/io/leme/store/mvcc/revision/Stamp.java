@@ -13,6 +13,16 @@ public record Stamp(long revision, long timeMillis, Author author, long historyB
     /// all members must reach the same sums.
     private static final int EVENT_OVERHEAD_BYTES = 64;
 
+    /// Whether [#timeMillis] tells only when a follower has received the revision.
+    public boolean isLate() {
+        return author.delayMillis() > 0;
+    }
+
+    /// Whether the revision may have existed at a time.
+    public boolean mayPrecede(long millis) {
+        return timeMillis - author.delayMillis() <= millis;
+    }
+
     /// What a revision adds to [#historyBytes].
     public static long bytesOf(List<Event> events, Author author) {
         long bytes = author.encoded().length();
