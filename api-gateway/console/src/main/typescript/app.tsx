@@ -3,6 +3,7 @@ import { useEffect, useErrorBoundary } from "preact/hooks";
 import { ApiError, connected, session } from "./api/client";
 import { discover } from "./api/kinds";
 import { signOut } from "./api/session";
+import { isBehind } from "./api/stores";
 import { ClusterPage } from "./cluster/cluster-page";
 import { KeysPage } from "./keys/keys-page";
 import { BARE_STORE, SERVER } from "./model/backend";
@@ -43,6 +44,7 @@ function Console({ user }: { user: string }) {
           {SERVER} does not answer, so this page may be out of date. Trying again…
         </p>
       )}
+      {online && <SourceLag />}
       <main>
         <h1 class="unseen">{TITLES[current.page]}</h1>
         <Guarded route={current}>
@@ -50,6 +52,16 @@ function Console({ user }: { user: string }) {
         </Guarded>
       </main>
     </>
+  );
+}
+
+function SourceLag() {
+  const { value: behind } = useLoaded("behind", isBehind, { everyMillis: 3000 });
+  if (!behind) return null;
+  return (
+    <p class="banner" role="alert">
+      The store is behind its source, so this page may be out of date.
+    </p>
   );
 }
 

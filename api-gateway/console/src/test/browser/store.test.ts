@@ -234,6 +234,7 @@ test("a follower that has lost its source says so, and still shows keys and vers
   await screenshot(ann.page, "source-lost");
   await ann.open("keys?open=/shop/settings");
   await ann.row("301 keys").waitFor();
+  await ann.page.getByRole("alert").getByText("behind its source").waitFor();
   await ann.panel.getByRole("insertion").getByText('"replicas": 7').waitFor();
 });
 

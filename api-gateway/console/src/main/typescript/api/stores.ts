@@ -1,4 +1,5 @@
-import { json } from "./client";
+import { BARE_STORE } from "../model/backend";
+import { json, send } from "./client";
 import { HISTORY_API } from "./kinds";
 
 /** Counters since the start of a process. The buckets are cumulative. */
@@ -32,6 +33,8 @@ export interface Follow {
   sourceRevision: string;
   lagSeconds: number;
   problem: string;
+  /** Present while it is behind. */
+  warning?: string;
 }
 
 /** What is known of a store at one time. */
@@ -83,6 +86,14 @@ export function isFollower(store: Store): store is Store & { follow: Follow } {
 export async function listStores(signal: AbortSignal, recent = false): Promise<Store[]> {
   const path = `${HISTORY_API}/stores${recent ? "?recent=true" : ""}`;
   return (await json<{ items: Store[] }>(path, { signal })).items;
+}
+
+/** Whether the store is a follower that is behind. A gateway tells that to every user. */
+export async function isBehind(signal: AbortSignal): Promise<boolean> {
+  if (BARE_STORE) return (await listStores(signal)).some((store) => store.follow?.warning);
+  const response = await send("/api", { signal });
+  await response.text();
+  return response.headers.get("Warning")?.includes("behind its source") ?? false;
 }
 
 export function getTop(store: string, sort: "count" | "bytes", signal: AbortSignal): Promise<Top> {

@@ -266,6 +266,25 @@ function selectorText({ matchLabels = {}, matchExpressions = [] }) {
   return [...Object.entries(matchLabels).map((label) => label.join("=")), ...expressions].join();
 }
 
+// src/main/typescript/api/stores.ts
+function isFollower(store) {
+  return store.follow !== void 0 && store.follow.phase !== "PROMOTED";
+}
+async function listStores(signal, recent = false) {
+  const path = `${HISTORY_API}/stores${recent ? "?recent=true" : ""}`;
+  return (await json(path, { signal })).items;
+}
+async function isBehind(signal) {
+  if (BARE_STORE) return (await listStores(signal)).some((store) => store.follow?.warning);
+  const response = await send("/api", { signal });
+  await response.text();
+  return response.headers.get("Warning")?.includes("behind its source") ?? false;
+}
+function getTop(store, sort, signal) {
+  const path = `${HISTORY_API}/stores/${encodeURIComponent(store)}/top?limit=8&sort=${sort}`;
+  return json(path, { signal });
+}
+
 // src/main/typescript/cluster/cluster-page.tsx
 import { Fragment as Fragment7, h as h12 } from "preact";
 
@@ -1655,19 +1674,6 @@ function SignIn() {
 // src/main/typescript/store/store-page.tsx
 import { h as h19 } from "preact";
 
-// src/main/typescript/api/stores.ts
-function isFollower(store) {
-  return store.follow !== void 0 && store.follow.phase !== "PROMOTED";
-}
-async function listStores(signal, recent = false) {
-  const path = `${HISTORY_API}/stores${recent ? "?recent=true" : ""}`;
-  return (await json(path, { signal })).items;
-}
-function getTop(store, sort, signal) {
-  const path = `${HISTORY_API}/stores/${encodeURIComponent(store)}/top?limit=8&sort=${sort}`;
-  return json(path, { signal });
-}
-
 // src/main/typescript/model/samples.ts
 var WINDOW_SECONDS = 300;
 var MIN_INTERVAL_SECONDS = 0.5;
@@ -2547,7 +2553,12 @@ function Console({ user }) {
     document.title = `${TITLES2[current.page]} \xB7 Leme`;
   }, [current.page]);
   const Page = !BARE_STORE ? GatewayPage : current.page === "keys" ? KeysPage : StorePage;
-  return /* @__PURE__ */ h26(Fragment17, null, /* @__PURE__ */ h26(Masthead, { current, user }), !online && /* @__PURE__ */ h26("p", { class: "banner", role: "alert" }, SERVER, " does not answer, so this page may be out of date. Trying again\u2026"), /* @__PURE__ */ h26("main", null, /* @__PURE__ */ h26("h1", { class: "unseen" }, TITLES2[current.page]), /* @__PURE__ */ h26(Guarded, { route: current }, /* @__PURE__ */ h26(Page, { route: current }))));
+  return /* @__PURE__ */ h26(Fragment17, null, /* @__PURE__ */ h26(Masthead, { current, user }), !online && /* @__PURE__ */ h26("p", { class: "banner", role: "alert" }, SERVER, " does not answer, so this page may be out of date. Trying again\u2026"), online && /* @__PURE__ */ h26(SourceLag, null), /* @__PURE__ */ h26("main", null, /* @__PURE__ */ h26("h1", { class: "unseen" }, TITLES2[current.page]), /* @__PURE__ */ h26(Guarded, { route: current }, /* @__PURE__ */ h26(Page, { route: current }))));
+}
+function SourceLag() {
+  const { value: behind } = useLoaded("behind", isBehind, { everyMillis: 3e3 });
+  if (!behind) return null;
+  return /* @__PURE__ */ h26("p", { class: "banner", role: "alert" }, "The store is behind its source, so this page may be out of date.");
 }
 function GatewayPage(props) {
   const { value, error } = useLoaded("discovery", discover, { everyMillis: 3e4 });

@@ -92,7 +92,7 @@ final class ChangeListReader {
     /// 0 for the oldest that the store has when it is read.
     private long firstRevision() {
         Location since = selector.since().map(name -> name.locate(store)).orElse(null);
-        Moment found = since == null ? null : since.found();
+        Moment found = since == null ? null : since.lowerBound();
         return since == null || found == null || found.equals(since.oldest())
                 ? 0
                 : found.revision() + 1;

@@ -59,7 +59,7 @@ record MomentName(String text, Locator locator) {
 
     /// Finds the moment.
     ///
-    /// @return whose `found` is null if the moment is older than the history
+    /// @return whose `found` is null if the moment is older than the history, or was not witnessed
     /// @throws ApiException BadRequest for a future revision, or a time in a store without times
     Location locate(StoreHistory store) {
         Location location;
@@ -112,6 +112,13 @@ record MomentName(String text, Locator locator) {
         Moment found = location.found();
         if (found != null) {
             return found;
+        }
+        Moment copied = location.lastCopied();
+        if (copied != null) {
+            throw ApiErrors.badRequest(
+                    ("%s can't be found, because the store was behind its source"
+                                    + " then. Name a revision; it had copied %d")
+                            .formatted(text, copied.revision()));
         }
         Moment oldest = location.oldest();
         Moment stamped = location.oldestStamped();

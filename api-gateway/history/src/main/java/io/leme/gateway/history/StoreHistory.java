@@ -46,7 +46,8 @@ record StoreHistory(LemeClient client, InstantSource clock) {
                 location.oldest().equals(location.found()) ? empty : location.found(),
                 empty,
                 empty,
-                location.newest());
+                location.newest(),
+                location.lastCopied());
     }
 
     ChangesPage changes(ChangesQuery query) {

@@ -10,11 +10,13 @@ import io.leme.client.history.Location;
 import io.leme.client.history.Moment;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
+import io.leme.client.maintenance.FollowProgress;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.common.time.HumanTime;
 import io.leme.gateway.history.diff.DiffLimits;
+import io.leme.gateway.history.store.StoreStatus;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.TerminalFailure;
@@ -50,6 +52,7 @@ abstract class KeyCommand {
     final ChangePrinter printer;
     final ByteSequence key;
     private final boolean isPrefix;
+    private boolean wasBehind;
 
     KeyCommand(CommandLine line, Terminal terminal) {
         this(line, terminal, line.operands());
@@ -100,6 +103,7 @@ abstract class KeyCommand {
             if (!endpoints.namesStore(terminal)) {
                 requireDefaultStore(client.maintenance());
             }
+            warnIfBehind(client);
             run(new SelectedKeys(client, isPrefix ? KeyRange.prefix(key) : KeyRange.single(key)));
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
@@ -108,6 +112,23 @@ abstract class KeyCommand {
                         "Follow it with 'leme store --follow', and query the follower.");
             }
             throw new TerminalFailure(failure.text(), advice(failure));
+        }
+    }
+
+    /// Warns once for each time that a follower falls behind, because its history and serializable
+    /// reads do not ask the source.
+    final void warnIfBehind(LemeClient client) {
+        try {
+            FollowProgress progress = client.maintenance().followProgress();
+            if (progress.isBehind() && !wasBehind) {
+                terminal.note("Warning: " + StoreStatus.BEHIND + ". See 'leme status'.");
+            }
+            wasBehind = progress.isBehind();
+        } catch (StoreException failure) {
+            // etcd lacks this call, and the command's own calls explain a refusal better.
+            if (failure.family() == ErrorFamily.NOT_NOW) {
+                throw failure;
+            }
         }
     }
 

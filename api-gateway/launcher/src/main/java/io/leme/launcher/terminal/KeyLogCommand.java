@@ -35,7 +35,9 @@ final class KeyLogCommand extends KeyCommand {
     @Override
     void run(SelectedKeys keys) throws InterruptedException {
         Optional<Moment> since =
-                line.isGiven("--since") ? locate("--since", keys) : Optional.empty();
+                line.isGiven("--since")
+                        ? keys.lowerBound(TypedMoment.name(line, "--since", terminal::clock))
+                        : Optional.empty();
         Location bounds = keys.bounds();
         Moment until = line.isGiven("--until") ? moment("--until", keys) : bounds.newest();
         ChangesQuery query =
@@ -126,6 +128,7 @@ final class KeyLogCommand extends KeyCommand {
         if (page.next() != null) {
             return page.next();
         }
+        warnIfBehind(keys.client());
         Thread.sleep(ChangeLogCommand.POLL_INTERVAL);
         return after(page.revision());
     }

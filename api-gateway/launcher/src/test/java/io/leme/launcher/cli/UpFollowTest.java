@@ -72,6 +72,8 @@ final class UpFollowTest {
                 .hasMessageContaining("start it with --follow=http://127.0.0.1:" + port);
         try (var view = new InProcessCluster(data, follow, archive, "--follow-accept-any-source")) {
             assertThat(get(view, "/readyz")).isEqualTo("ok");
+            assertThat(view.client().send("GET", MAPS, "", JSON).headers().allValues("Warning"))
+                    .anyMatch(warning -> warning.contains("behind its source"));
             assertThat(get(view, MAPS)).contains("green");
             replaceSource(view, port);
         }

@@ -9,6 +9,7 @@ import io.leme.gateway.history.HistoryHandler;
 import io.leme.gateway.history.HistorySources;
 import io.leme.gateway.history.store.MetricsReader;
 import io.leme.gateway.history.store.ServedStore;
+import io.leme.gateway.history.store.SourceLagHandler;
 import io.leme.gateway.history.store.StatusHandler;
 import io.leme.gateway.history.store.StoreHealth;
 import io.leme.gateway.history.store.StoreResource;
@@ -34,6 +35,18 @@ record HistoryWiring(
     /// `routes`. `stores` is served only with a history or a console, because it would otherwise be
     /// the only resource of a group that kube-apiserver does not have.
     Handler before(Handler routes) {
+        Handler all = withResources(routes);
+        // Only a read-only gateway runs on a follower whose reads do not ask the source.
+        if (settings.api().activity().writable()) {
+            return all;
+        }
+        LemeClient main =
+                Objects.requireNonNull(stores.clients().get(settings.store().endpoints()));
+        return new SourceLagHandler(
+                main.maintenance()::followProgressAsync, context.nanoTime(), all);
+    }
+
+    private Handler withResources(Handler routes) {
         var status = new StatusHandler(this::survey, routes);
         if (settings.storage().history().isOn()) {
             return withStores(withHistory(status));

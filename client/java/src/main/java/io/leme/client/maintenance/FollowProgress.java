@@ -18,8 +18,18 @@ public record FollowProgress(
     public static final FollowProgress NONE =
             new FollowProgress(Phase.NONE, List.of(), 0, Duration.ZERO, "");
 
+    private static final Duration MAX_LAG = Duration.ofSeconds(3);
+
     public FollowProgress {
         sourceEndpoints = List.copyOf(sourceEndpoints);
+    }
+
+    /// Whether serializable reads and the history may lack more than the last few seconds of the
+    /// source.
+    public boolean isBehind() {
+        return phase != Phase.NONE
+                && phase != Phase.PROMOTED
+                && (!problem.isEmpty() || sourceRevision == 0 || lag.compareTo(MAX_LAG) > 0);
     }
 
     /// The steps from the first copy to the takeover.

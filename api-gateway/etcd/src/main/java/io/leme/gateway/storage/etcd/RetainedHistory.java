@@ -117,11 +117,11 @@ final class RetainedHistory {
         Duration left = kept;
         while (true) {
             Instant earlier = time.minus(Collections.min(List.of(step, left)));
-            Moment found = store.locate(Locator.time(earlier)).found();
+            Moment found = store.locate(Locator.time(earlier)).lowerBound();
             if (found == null) {
                 return 0;
             }
-            Instant written = Objects.requireNonNull(found.time());
+            Instant written = Objects.requireNonNull(found.storedAt());
             Instant next =
                     found.revision() < newest.revision() ? timeOf(found.revision() + 1) : null;
             Instant replaced = next == null || next.isAfter(time) ? time : next;
@@ -136,13 +136,13 @@ final class RetainedHistory {
 
     private @Nullable Instant timeOf(long revision) {
         Moment found = store.locate(Locator.revision(revision)).found();
-        return found == null ? null : found.time();
+        return found == null ? null : found.storedAt();
     }
 
     /// Whether a revision is in the younger half of the retention. A gateway with the same flag
     /// never compacts that far, even if its clock differs a little.
     private boolean isRecent(Moment moment) {
-        Instant written = Objects.requireNonNull(moment.time());
+        Instant written = Objects.requireNonNull(moment.storedAt());
         return retention
                 .time()
                 .map(time -> written.isAfter(clock.instant().minus(time.dividedBy(2))))

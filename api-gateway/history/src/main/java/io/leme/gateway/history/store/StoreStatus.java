@@ -27,6 +27,10 @@ import java.util.function.BiConsumer;
 public final class StoreStatus {
     public static final Duration PATIENCE = Duration.ofSeconds(2);
 
+    /// The same text each time, because clients show equal warnings once.
+    public static final String BEHIND =
+            "the store is behind its source, so this may be out of date";
+
     private final CompletableFuture<List<Member>> members;
     private final CompletableFuture<FollowProgress> following;
     private final Map<Endpoint, CompletableFuture<MemberStatus>> statuses = new LinkedHashMap<>();
@@ -99,6 +103,9 @@ public final class StoreStatus {
                 .put("sourceRevision", Long.toString(progress.sourceRevision()))
                 .put("lagSeconds", progress.lag().toNanos() / 1e9)
                 .put("problem", progress.problem());
+        if (progress.isBehind()) {
+            json.put("warning", BEHIND);
+        }
         progress.sourceEndpoints().forEach(json.putArray("sourceEndpoints")::add);
     }
 

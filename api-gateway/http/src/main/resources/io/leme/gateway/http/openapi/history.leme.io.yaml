@@ -126,6 +126,7 @@ Store:
         sourceRevision: *revision
         lagSeconds: {type: number, description: How long a revision of the source takes to arrive.}
         problem: {type: string, description: Why the store makes no progress.}
+        warning: {type: string, description: Present while the store is behind its source.}
     recent:
       type: array
       description: With the parameter recent=true, earlier values of revision or calls, each with its time.

@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -43,14 +44,33 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
 
     /// @param moment `now`, `oldest`, a revision, or a time in RFC 3339
     /// @return empty if it is compacted, or before the first revision that has a time
+    /// @throws TerminalFailure for a time at which a follower was behind its source
     public Optional<Moment> locate(String moment) {
+        return locate(moment, SelectedKeys::witnessed);
+    }
+
+    /// As [#locate], but for such a time returns what the follower had copied.
+    public Optional<Moment> lowerBound(String moment) {
+        return locate(moment, location -> Optional.ofNullable(location.lowerBound()));
+    }
+
+    private static Optional<Moment> witnessed(Location location) {
+        Moment copied = location.lastCopied();
+        if (copied != null) {
+            throw new TerminalFailure(
+                    "the state at that time is unknown, because the store was behind its source",
+                    "Name a revision; it had copied revision " + copied.revision() + ".");
+        }
+        return Optional.ofNullable(location.found());
+    }
+
+    private Optional<Moment> locate(String moment, Function<Location, Optional<Moment>> choice) {
         try {
-            return Optional.ofNullable(
-                    switch (moment) {
-                        case "now" -> bounds().newest();
-                        case "oldest" -> bounds().oldest();
-                        default -> client.history().locate(locator(moment)).found();
-                    });
+            return switch (moment) {
+                case "now" -> Optional.of(bounds().newest());
+                case "oldest" -> Optional.of(bounds().oldest());
+                default -> choice.apply(client.history().locate(locator(moment)));
+            };
         } catch (StoreException failure) {
             if (failure.is(ErrorReason.COMPACTED)) {
                 return Optional.empty();

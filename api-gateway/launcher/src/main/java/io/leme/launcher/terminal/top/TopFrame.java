@@ -100,6 +100,7 @@ public record TopFrame(
 
     private List<String> remarks() {
         List<String> remarks = new ArrayList<>(notes);
+        store.map(known -> known.at("/follow/warning").textValue()).ifPresent(remarks::add);
         top.path("warnings").forEach(warning -> remarks.add(warning.asText()));
         if (top.findValue("total") == null) {
             remarks.add("only what you may read is shown, without totals");

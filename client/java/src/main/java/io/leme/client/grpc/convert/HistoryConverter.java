@@ -57,10 +57,11 @@ public final class HistoryConverter {
 
     public static Location location(LocateResponse wire) {
         return new Location(
-                wire.hasFound() ? moment(wire.getFound()) : null,
+                wire.hasFound() && !wire.getUncertain() ? moment(wire.getFound()) : null,
                 moment(wire.getOldest()),
                 wire.hasOldestStamped() ? moment(wire.getOldestStamped()) : null,
-                moment(wire.getNewest()));
+                moment(wire.getNewest()),
+                wire.getUncertain() ? moment(wire.getFound()) : null);
     }
 
     public static ChangesPage page(ChangesResponse wire) {
@@ -76,10 +77,13 @@ public final class HistoryConverter {
     }
 
     private static Moment moment(io.leme.wire.history.Moment wire) {
+        Instant stored =
+                wire.hasStamp() ? Instant.ofEpochMilli(wire.getStamp().getTimeMillis()) : null;
         return new Moment(
                 wire.getRevision(),
-                wire.hasStamp() ? Instant.ofEpochMilli(wire.getStamp().getTimeMillis()) : null,
-                wire.getStamp().getHistoryBytes());
+                wire.getStamp().getLate() ? null : stored,
+                wire.getStamp().getHistoryBytes(),
+                stored);
     }
 
     private static Change change(io.leme.wire.history.Change wire) {
