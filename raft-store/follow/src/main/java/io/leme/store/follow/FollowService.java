@@ -64,6 +64,9 @@ final class FollowService extends FollowGrpc.FollowImplBase {
     }
 
     private CompletableFuture<FollowStatus> promote(Follower member, PromoteRequest request) {
+        if (request.getAllowTwoWriters() && member.replica.outdatedUsers.areOutdated()) {
+            return CompletableFuture.failedFuture(member.replica.outdatedUsers.refusal());
+        }
         // Forked, so that a client that gives up does not look like a failure of the source.
         Context context = Context.current().fork();
         return member.promote(request, context.wrap(() -> authorize(member.router)))

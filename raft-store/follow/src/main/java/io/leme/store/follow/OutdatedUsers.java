@@ -40,9 +40,20 @@ final class OutdatedUsers {
         return outdated && replica.state().isFollower();
     }
 
-    /// It takes most of the endpoints, because one may belong to another cluster.
+    /// Why a caller with a password that may have leaked can't overrule a running source.
+    FollowException refusal() {
+        return new FollowException(
+                "the users of this follower are outdated, so none of them may allow two"
+                        + " writers; stop the source, or delete "
+                        + marker
+                        + " and restart this member without access to it");
+    }
+
+    /// It takes most of the endpoints, because one may belong to another cluster. A source with
+    /// another history says nothing about the users of the copy.
     void failed(URI endpoint, StatusRuntimeException failure) {
         if (replica.settings.mode() != FollowSettings.Mode.VIEW
+                && replica.state().isCurrentCopy()
                 && SourceMember.is(
                         failure,
                         StoreError.AUTH_FAILED,

@@ -94,6 +94,11 @@ class FollowerUsersTest extends TwoSites {
     @Test
     void outdatedUsersOutlastARestartAndAllowAForcedPromotion() throws Exception {
         rotateRootPassword();
+        var beside = PromoteRequest.newBuilder().setRevisionBump(1000).setAllowTwoWriters(true);
+        assertThat(
+                        follower.call(FollowGrpc.getPromoteMethod(), beside.build())
+                                .says("are outdated"))
+                .isTrue();
         source.close();
         follow("--follow-user=root:old");
         logIn(follower, "root", "old");
