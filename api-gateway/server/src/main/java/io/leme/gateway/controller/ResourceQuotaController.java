@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// minute after the last time. A controller that was not started does nothing.
 ///
 /// Threads. One follows the quotas; from the first quota on, one for each kind follows its objects.
-/// One recalculates. The controller remembers which namespaces had quotas at their last
+/// Workers recalculate. The controller remembers which namespaces had quotas at their last
 /// recalculation. At most one recalculation of a namespace is scheduled at a time; the longer the
 /// last one took, the later the next one starts.
 public final class ResourceQuotaController implements AutoCloseable {
@@ -42,7 +42,9 @@ public final class ResourceQuotaController implements AutoCloseable {
     private static final Duration RESYNC_PERIOD = Duration.ofMinutes(1);
     private static final Duration MIN_DELAY = Duration.ofMillis(200);
 
-    /// Recalculation takes at most a tenth of the time.
+    private static final int WORKERS = 2;
+
+    /// The recalculation of a namespace takes at most a tenth of the time.
     private static final int MIN_IDLE_FACTOR = 10;
 
     private final LongSupplier nanoTime;
@@ -52,7 +54,7 @@ public final class ResourceQuotaController implements AutoCloseable {
     private final Supplier<ResourceCatalog> catalogs;
     private final Set<String> namespacesWithQuotas = ConcurrentHashMap.newKeySet();
     private final Map<GroupResource, ResourceReflector> followers = new HashMap<>();
-    private volatile long lastDurationNanos;
+    private final Map<String, Long> lastDurationNanos = new ConcurrentHashMap<>();
     private Map<GroupResource, Resource> watchedResources = Map.of();
     private @Nullable ResourceReflector quotas;
     private boolean objectsFollowed;
@@ -72,7 +74,7 @@ public final class ResourceQuotaController implements AutoCloseable {
         this.queue =
                 new WorkQueue<>(
                         QueueThreads.platform("quota-visits"),
-                        1,
+                        WORKERS,
                         Backoff.upTo(RETRY_DELAY),
                         this::recalculate);
     }
@@ -198,7 +200,9 @@ public final class ResourceQuotaController implements AutoCloseable {
     }
 
     private void schedule(String namespace) {
-        Duration share = Duration.ofNanos(lastDurationNanos).multipliedBy(MIN_IDLE_FACTOR);
+        Duration share =
+                Duration.ofNanos(lastDurationNanos.getOrDefault(namespace, 0L))
+                        .multipliedBy(MIN_IDLE_FACTOR);
         queue.addAfter(namespace, share.compareTo(MIN_DELAY) > 0 ? share : MIN_DELAY);
     }
 
@@ -206,9 +210,12 @@ public final class ResourceQuotaController implements AutoCloseable {
     private boolean recalculate(String namespace) {
         long start = nanoTime.getAsLong();
         ResourceQuotaReconciler.Outcome outcome = reconciler.recalculate(namespace);
-        lastDurationNanos = nanoTime.getAsLong() - start;
+        lastDurationNanos.put(namespace, nanoTime.getAsLong() - start);
         switch (outcome) {
-            case NO_QUOTAS -> namespacesWithQuotas.remove(namespace);
+            case NO_QUOTAS -> {
+                namespacesWithQuotas.remove(namespace);
+                lastDurationNanos.remove(namespace);
+            }
             case COUNTED -> {
                 namespacesWithQuotas.add(namespace);
                 queue.addAfter(namespace, RESYNC_PERIOD);

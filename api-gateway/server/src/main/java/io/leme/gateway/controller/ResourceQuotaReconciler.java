@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 /// be delayed for any time. Usage is calculated again for each attempt to write it, and several
 /// gateways may do so at once.
 ///
-/// Used by one thread.
+/// Threads: one at a time for each namespace.
 final class ResourceQuotaReconciler {
     private static final RequestContext CONTEXT =
             RequestContext.GATEWAY.by("resourcequota-controller");
@@ -44,7 +45,7 @@ final class ResourceQuotaReconciler {
     private final InstantSource clock;
 
     /// The resourceVersions of the quotas of each namespace after their last recalculation.
-    private final Map<String, Map<NamespacedName, String>> lastVersions = new HashMap<>();
+    private final Map<String, Map<NamespacedName, String>> lastVersions = new ConcurrentHashMap<>();
 
     /// @param clock for the grace periods of deleted pods
     ResourceQuotaReconciler(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NamespaceDeletionTest extends DeletionFixture {
+class NamespaceDeletionTest extends FailingAdmissionFixture {
     private static final String TEAM = "{'metadata':{'name':'team'}}";
 
     private final NamespaceControllerSettings settings =

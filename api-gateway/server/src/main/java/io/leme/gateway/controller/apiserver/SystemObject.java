@@ -76,7 +76,7 @@ record SystemObject(Resource resource, NamespacedName name) {
                         .tree();
     }
 
-    /// Deletes the object unless it has changed since this state.
+    /// Deletes the object unless it has changed since this state, which the next round will see.
     void delete(ObjectNode state) {
         long version = Long.parseLong(ObjectMeta.of(state).resourceVersion());
         ControllerWrites.delete(

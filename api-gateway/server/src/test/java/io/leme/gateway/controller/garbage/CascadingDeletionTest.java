@@ -4,7 +4,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.controller.DeletionFixture;
+import io.leme.gateway.controller.FailingAdmissionFixture;
 import io.leme.gateway.controller.garbage.GarbageCollectorClient.OwnerState;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class CascadingDeletionTest extends DeletionFixture {
+class CascadingDeletionTest extends FailingAdmissionFixture {
     private static final String GONE =
             "{'apiVersion':'v1','kind':'Secret','name':'gone','uid':'gone'}";
 
@@ -191,10 +191,18 @@ class CascadingDeletionTest extends DeletionFixture {
     void aServiceIsCollectedAlthoughItsAddressHasItsUid() {
         Resource services = resource("", "services");
         ApiObject owner = map("owner", "", "");
-        create(
-                services,
-                "{'metadata':{'name':'web','ownerReferences':[%s]},'spec':{'ports':[{'port':80}]}}"
-                        .formatted(reference(owner)));
+        ApiObject web =
+                create(
+                        services,
+                        "{'metadata':{'name':'web','ownerReferences':[%s]},'spec':{'ports':[{'port':80}]}}"
+                                .formatted(reference(owner)));
+        String address = web.tree().at("/spec/clusterIP").asText();
+        assertThat(
+                        resource("networking.k8s.io", "ipaddresses")
+                                .get(name("", address), "")
+                                .meta()
+                                .uid())
+                .isEqualTo(web.meta().uid());
 
         try (var collector =
                 GarbageCollector.start(

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The built-in kinds as a controller sees them, with admission that a test can make fail or hang.
-public abstract class DeletionFixture extends EngineFixture {
+public abstract class FailingAdmissionFixture extends EngineFixture {
     private volatile Consumer<AdmissionRequest> webhook = _ -> {};
 
     protected final ResourceCatalog admitted =
