@@ -65,6 +65,7 @@ final class SchedulerInbox implements DynamicResources.Listener {
         for (Informer informer :
                 List.of(
                         storage.volumes(),
+                        storage.attachments(),
                         storage.csiNodes(),
                         storage.csiDrivers(),
                         storage.capacities())) {
