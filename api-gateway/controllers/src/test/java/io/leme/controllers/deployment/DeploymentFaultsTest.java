@@ -36,8 +36,9 @@ class DeploymentFaultsTest extends ClusterFixture {
         assertThat(names(ApiKind.POD)).hasSize(2).contains(pods.getFirst());
     }
 
-    @Test
-    void anOrphanWhoseAdoptionIsRefusedHoldsUpNoOtherAndIsNotReplaced() {
+    @ParameterizedTest
+    @ValueSource(strings = {"first", "second"})
+    void anOrphanWhoseAdoptionIsRefusedHoldsUpNoOtherAndIsNotReplaced(String refused) {
         for (String name : List.of("first", "second")) {
             create(
                     ApiKind.POD,
@@ -47,13 +48,15 @@ class DeploymentFaultsTest extends ClusterFixture {
                     """
                             .formatted(name));
         }
-        intercept(Refusals.of(ApiRequest.Patch.class, ApiKind.POD, "first"));
+        intercept(Refusals.of(ApiRequest.Patch.class, ApiKind.POD, refused));
 
         createOwner(ApiKind.REPLICA_SET, "replicas: 2");
 
         assertThat(list(ApiKind.POD))
-                .map(pod -> pod.controller().isPresent())
-                .containsExactly(false, true);
+                .hasSize(2)
+                .filteredOn(pod -> pod.controller().isEmpty())
+                .map(KubeObject::name)
+                .containsExactly(refused);
     }
 
     @Test
