@@ -122,6 +122,24 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has stopped following: the keys of a member differ from those of the source or of another member"
+      - alert: LemeFollowerDiverged
+        expr: leme_store_follow_diverged{job="leme-store"} == 1
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} may have the only copy: its source does not continue it"
+      - alert: LemeFollowerSourceFenced
+        expr: leme_store_follow_source_fenced{job="leme-store"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} could not remove its fence, so the source may refuse all writes"
+      - alert: LemeFollowerSecondWriter
+        expr: leme_store_follow_second_writer{job="leme-store"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is promoted, and its former source takes writes too"
   - name: leme-gateway
     rules:
       - alert: LemeGatewayDown

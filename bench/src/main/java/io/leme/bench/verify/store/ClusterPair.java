@@ -74,7 +74,11 @@ final class ClusterPair implements AutoCloseable {
     }
 
     private StoreUnderTest following(Side other) {
-        return second.store().with(other.links.flag()).with("--follow-forward-writes");
+        // The clients delete most of their few keys, so a snapshot may prove nothing.
+        return second.store()
+                .with(other.links.flag())
+                .with("--follow-forward-writes")
+                .with("--follow-accept-any-source");
     }
 
     Side source() {

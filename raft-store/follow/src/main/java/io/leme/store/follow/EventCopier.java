@@ -157,8 +157,7 @@ final class EventCopier {
     private void pollOnce() {
         loop.requireNoAlarm();
         try {
-            SourceNotes.Sighting sighting = identity.sight(source);
-            requireSameSource();
+            SourceNotes.Sighting sighting = requireSameSource();
             identity.remember(sighting);
             if (sighting.revision() <= replica.revision()) {
                 activeNanos = replica.nanos();
@@ -180,12 +179,16 @@ final class EventCopier {
     }
 
     /// A proxy keeps the watch open while the cluster behind it is replaced.
-    private void requireSameSource() {
-        if (!CallRouter.continues(replica.applied(), source.header())
-                || identity.hasNewLog(source)) {
+    private SourceNotes.Sighting requireSameSource() {
+        Replica.Applied before = replica.applied();
+        SourceNotes.Sighting now = identity.sight(source);
+        if (now.clusterId() != before.state().source().clusterId()
+                || now.revision() < before.revision()
+                || identity.isBeforeLast(now)) {
             throw new FollowException("the source has changed behind its connection");
         }
         responses.requireOpen();
+        return now;
     }
 
     private void compareRegularly() {

@@ -6,6 +6,7 @@ import io.leme.store.command.FollowState.Phase;
 import io.leme.store.error.StoreErrorException;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.StatusResponse;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -123,7 +124,11 @@ final class FenceGuard implements Runnable {
             return false;
         }
         // etcd 3.5 can take writes while it lists the alarm.
-        boolean fenced = source.status().getErrorsCount() > 0 && source.refusesWrites();
+        StatusResponse status = source.status();
+        boolean fenced =
+                status.getErrorsCount() > 0
+                        && (!SourceCheck.isSupported(status.getVersion())
+                                || source.refusesWrites());
         // Asked last, because a Leme removes its fence when it begins to follow.
         FollowStatus theirs = source.followStatus();
         return !fenced && theirs.getFence() != own.fence().id() && !SourceCheck.isFollower(theirs);

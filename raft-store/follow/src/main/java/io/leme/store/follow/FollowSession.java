@@ -248,7 +248,8 @@ final class FollowSession {
                     "this cluster is fenced, and waits for that one to take over");
         }
         loop.members.raiseFormat();
-        replica.note(_ -> SourceNotes.NONE.withRemovedFence(state.fence()));
+        Sighting sighting = identity.sight(source);
+        replica.note(_ -> SourceNotes.NONE.withSighting(sighting).withRemovedFence(state.fence()));
         replica.move(state, attach(state, origin).demoted(replica.parts.state().revision()));
     }
 

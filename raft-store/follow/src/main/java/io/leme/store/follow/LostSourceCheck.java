@@ -6,7 +6,6 @@ import io.leme.store.follow.FollowerMembers.Question;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -53,8 +52,10 @@ record LostSourceCheck(Replica replica, SourceMonitor monitor, LeaderLoop loop) 
     private List<Finding> look() {
         // A source may refuse new connections, and serve those that it has.
         var open =
-                Stream.of(monitor.member(), loop.connection())
-                        .filter(Objects::nonNull)
+                Stream.of(
+                                Optional.ofNullable(monitor.member()),
+                                Optional.ofNullable(loop.connection()))
+                        .flatMap(Optional::stream)
                         .map(source ->
                                 CompletableFuture.supplyAsync(
                                         () -> lookAt(source), replica::startVirtual))

@@ -151,8 +151,12 @@ public final class SourceCheck {
 
     /// Before 3.5.5, log entries that change nothing, such as those of a follower's polls, can keep
     /// etcd from starting after a crash.
-    static void requireVersion(String version) {
-        if (!version.matches("3\\.[5-7]\\..*") || version.matches("3\\.5\\.[0-4](\\D.*)?")) {
+    static boolean isSupported(String version) {
+        return version.matches("3\\.[5-7]\\..*") && !version.matches("3\\.5\\.[0-4](\\D.*)?");
+    }
+
+    private static void requireVersion(String version) {
+        if (!isSupported(version)) {
             throw new FollowException(
                     "the source is etcd " + version + ", but only 3.5.5 to 3.7 can be followed");
         }

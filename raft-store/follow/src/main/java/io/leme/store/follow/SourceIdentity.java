@@ -86,6 +86,11 @@ record SourceIdentity(Replica replica) {
                 .toList();
     }
 
+    boolean isBeforeLast(Sighting now) {
+        Sighting last = replica.notes().sighting();
+        return now.raftTerm() < last.raftTerm() || now.raftIndex() < last.raftIndex();
+    }
+
     /// Whether its Raft log has begun anew since the last sighting, as after a wipe or a restore.
     boolean hasNewLog(SourceMember source) {
         Sighting last = replica.notes().sighting();

@@ -87,7 +87,9 @@ final class SourceMonitor implements Runnable {
             if (replica.changes.until(this::isNeeded, Duration.ofHours(1))) {
                 FollowState before = replica.state();
                 replica.settings.endpoints().forEach(this::use);
-                replica.changes.until(() -> !replica.state().equals(before), pause.next());
+                // A source that has diverged answers, and each login is costly for it.
+                Duration time = pause.next().multipliedBy(before.hasDiverged() ? 4 : 1);
+                replica.changes.until(() -> !replica.state().equals(before), time);
             }
         }
     }
@@ -136,11 +138,8 @@ final class SourceMonitor implements Runnable {
                     sourceRevision = header.getRevision();
                 }
                 checkFences(source, continues);
-                if (!used
-                        && (before.state().isCurrentCopy()
-                                ? continues && fencedByOther
-                                : !before.state().hasDiverged()
-                                        || replica.settings.endpoints().size() == 1)) {
+                boolean hasCopy = before.state().isCurrentCopy() || before.state().hasDiverged();
+                if (!used && (!hasCopy || (continues && fencedByOther))) {
                     // No other member would do better, and each login is costly for the source.
                     replica.changes.until(() -> !replica.state().equals(before.state()), INTERVAL);
                     continue;

@@ -8,7 +8,8 @@
 /// Invariants: each change of the [io.leme.store.command.FollowState] is a compare-and-swap in the
 /// log. A fence is raised only after the log has begun its attempt, and removed only after the log
 /// has aborted it. The cluster takes writes only after it has applied the last revision of a fenced
-/// source, so the two never both take writes.
+/// source, so the two never both take writes. A whole copy is dropped only for a whole snapshot,
+/// and only with a [io.leme.store.follow.ContinuationProof] or the consent of an operator.
 @NullMarked
 package io.leme.store.follow;
 

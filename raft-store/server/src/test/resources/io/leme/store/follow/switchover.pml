@@ -5,6 +5,7 @@
  * cluster is reduced to its committed state. A leader may pause or fail between any two steps, and
  * goes on after it was deposed. A request to raise or remove a fence may arrive at any later time,
  * and any number of times. Snapshots and forced promotions are left out.
+ * A new leader may finish an attempt here or abort it. The code always aborts it.
  */
 #include "../model.pml"
 
