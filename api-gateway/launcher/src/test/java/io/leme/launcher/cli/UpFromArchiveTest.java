@@ -49,7 +49,8 @@ final class UpFromArchiveTest {
                 String maps = list(restored.client());
                 assertThat(maps).contains("earlier", "afterwards").doesNotContain("later");
                 String watch = MAPS + "?watch=1&timeoutSeconds=60&resourceVersion=" + seen;
-                assertThat(restored.client().send("GET", watch, "").body()).contains("Expired");
+                assertThat(restored.client().send("GET", watch, "", "Accept", "*/*").body())
+                        .contains("Expired");
                 seen = YamlDocument.strict(maps).at("/metadata/resourceVersion").asText();
             }
         }

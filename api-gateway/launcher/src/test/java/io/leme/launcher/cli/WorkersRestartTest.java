@@ -80,6 +80,6 @@ final class WorkersRestartTest {
     }
 
     private static String get(InProcessCluster cluster, String path) throws Exception {
-        return cluster.client().send("GET", path, "").body();
+        return cluster.client().send("GET", path, "", "Accept", "*/*").body();
     }
 }
