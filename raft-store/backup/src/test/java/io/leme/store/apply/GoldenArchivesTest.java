@@ -19,7 +19,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Archives that were saved in formats 2 to 5 open whole. `SnapshotFileTest` has one of format 1.
+/// Archives that were saved in formats 2 to 6 open whole. `SnapshotFileTest` has one of format 1.
 final class GoldenArchivesTest {
     @TempDir private Path root;
 
@@ -68,6 +68,18 @@ final class GoldenArchivesTest {
                     .isEqualTo("18346556555689721857");
             assertThat(follow.revision()).isEqualTo(6);
             assertThat(view.hashKv(6)).isEqualTo(1607010883);
+        }
+    }
+
+    /// Of a follower of etcd 3.7, which has printed the id.
+    @Test
+    void anArchiveOfFormatSixHasItsNotes() throws IOException {
+        try (var state = open(6)) {
+            var sighting = state.source().notes().sighting();
+            assertThat(Long.toUnsignedString(sighting.clusterId()))
+                    .isEqualTo("15569393511199180609");
+            assertThat(sighting.memberUrls()).containsExactly("http://127.0.0.1:48429");
+            assertThat(sighting.revision()).isEqualTo(3);
         }
     }
 

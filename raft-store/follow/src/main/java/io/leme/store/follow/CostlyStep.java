@@ -19,8 +19,9 @@ final class CostlyStep {
         void run() throws IOException;
     }
 
-    CostlyStep(Ticker ticker) {
-        pause = new RetryPause(ticker, SHORTEST_PAUSE, LONGEST_PAUSE);
+    /// @param endpoints how many have such a step, because they share one source
+    CostlyStep(Ticker ticker, int endpoints) {
+        pause = new RetryPause(ticker, SHORTEST_PAUSE.multipliedBy(endpoints), LONGEST_PAUSE);
     }
 
     /// Fails as the last run did, until the pause after that is over.

@@ -1,5 +1,6 @@
 package io.leme.store.follow;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
@@ -15,8 +16,9 @@ import io.leme.store.offline.etcd.EtcdContent;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.rpc.ResponseHeader;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.SequencedMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /// the next session starts from the replicated state.
 final class FollowSession {
     private static final Logger LOG = LoggerFactory.getLogger(FollowSession.class);
+    private static final int SAMPLED_KEYS = 8;
 
     private final Replica replica;
     private final SourceMember source;
@@ -183,28 +186,27 @@ final class FollowSession {
     /// Requires that the snapshot has the keys that clients get at this URL.
     private void requireServed(EtcdContent content, ResponseHeader before, Sighting after)
             throws IOException {
-        var lastPut = new AtomicReference<@Nullable KeyVersion>();
-        long revision =
-                content.forEachVersion(
-                                row -> {
-                                    KeyVersion put = lastPut.get();
-                                    if (!row.deletion()
-                                            || (put != null && put.revision() == row.revision())) {
-                                        lastPut.set(row);
-                                    }
-                                })
-                        .revision();
+        SequencedMap<Bytes, KeyVersion> live = new LinkedHashMap<>();
+        long revision = content.forEachVersion(row -> sample(row, live)).revision();
         if (before.getClusterId() != after.clusterId()
                 || revision < before.getRevision()
                 || revision > after.revision()) {
             throw new FollowException("the snapshot is not of the member that answers reads");
         }
-        KeyVersion sample = lastPut.get();
-        if (sample != null
-                && !new KeyComparison(replica, source).agrees(sample, sample.revision())) {
+        if (!live.isEmpty()
+                && !new KeyComparison(replica, source)
+                        .agrees(live.lastEntry().getValue(), revision)) {
             throw new FollowException(
                     "its keys are not those of its snapshot, as behind a proxy with a namespace;"
                             + " --follow has to name the members");
+        }
+    }
+
+    /// Keeps the latest versions of a few keys that exist.
+    private static void sample(KeyVersion row, Map<Bytes, KeyVersion> live) {
+        live.remove(row.kv().key());
+        if (!row.deletion() && live.size() < SAMPLED_KEYS) {
+            live.put(row.kv().key(), row);
         }
     }
 
@@ -218,6 +220,9 @@ final class FollowSession {
                         && !known.otherHistory()
                         && !identity.hasNewLog(source);
         try (ReadView copy = replica.parts.state().open()) {
+            if (content.auth().revision() < replica.parts.state().auth().revision()) {
+                throw new Diverged("the users of the source are older than the copied ones");
+            }
             var keys = new KeyReader(copy.rows());
             var proof =
                     new ContinuationProof(

@@ -49,6 +49,9 @@ record KeyComparison(Replica replica, SourceMember source) {
 
     private static final int SAMPLED_REVISIONS = 8;
 
+    /// Larger values are left to the hashes, so that a sample is quick also over a slow link.
+    private static final int MAX_SAMPLED_BYTES = 16 << 10;
+
     /// Looks up the last event of each of the latest revisions at the source, which is quick.
     void compareLatestEvents() {
         try (ReadView view = replica.parts.state().open()) {
@@ -84,9 +87,15 @@ record KeyComparison(Replica replica, SourceMember source) {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(ResponseConverter.byteString(event.kv().key()))
-                        .setRevision(revision);
+                        .setRevision(revision)
+                        .setKeysOnly(event.kv().value().length() > MAX_SAMPLED_BYTES);
         try {
             List<VersionedKeyValue> found = atSource(request.build());
+            if (request.getKeysOnly()) {
+                return found.size() == 1
+                        && found.getFirst().modRevision() == event.revision()
+                        && found.getFirst().version() == event.kv().version();
+            }
             return found.equals(event.deletion() ? List.of() : List.of(event.kv()));
         } catch (StatusRuntimeException refused) {
             requireCompacted(refused);

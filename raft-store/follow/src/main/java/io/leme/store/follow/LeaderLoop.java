@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -91,14 +92,9 @@ final class LeaderLoop implements Runnable {
         this.replica = replica;
         this.members = new FollowerMembers(replica);
         this.endpoints = replica.settings.endpoints().stream().distinct().toList();
+        Supplier<CostlyStep> step = () -> new CostlyStep(ticker, endpoints.size());
         this.steps =
-                endpoints.stream()
-                        .map(_ ->
-                                new Steps(
-                                        new CostlyStep(ticker),
-                                        new CostlyStep(ticker),
-                                        new CostlyStep(ticker)))
-                        .toList();
+                endpoints.stream().map(_ -> new Steps(step.get(), step.get(), step.get())).toList();
         this.pause =
                 new RetryPause(ticker, SHORTEST_PAUSE, LONGEST_PAUSE.dividedBy(endpoints.size()));
         boolean ownRetention =

@@ -145,14 +145,17 @@ public final class PromoteCommand implements AutoCloseable {
     ///
     /// @return false if it was not confirmed
     public boolean acceptSource(Confirmation confirmation) throws IOException {
-        warn(call(PromoteRequest.newBuilder().setAction(Action.PLAN_ACCEPT), ""));
+        FollowStatus plan = call(PromoteRequest.newBuilder().setAction(Action.PLAN_ACCEPT), "");
+        warn(plan);
         if (!confirmation.isGiven()) {
             return false;
         }
         out.println("Copying the source.");
         FollowStatus result =
                 call(
-                        PromoteRequest.newBuilder().setAction(Action.ACCEPT_SOURCE),
+                        PromoteRequest.newBuilder()
+                                .setAction(Action.ACCEPT_SOURCE)
+                                .setRevision(plan.getHeader().getRevision()),
                         "\n'leme status' shows the outcome.");
         out.printf("Following from revision %d.%n", result.getHeader().getRevision());
         return true;

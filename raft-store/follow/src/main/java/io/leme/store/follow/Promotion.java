@@ -72,7 +72,7 @@ record Promotion(
             case PLAN_ACCEPT -> {
                 return planAcceptance();
             }
-            case ACCEPT_SOURCE -> accept();
+            case ACCEPT_SOURCE -> accept(request.getRevision());
             case UNRECOGNIZED -> throw new FollowException("unknown action");
         }
         return List.of();
@@ -130,8 +130,11 @@ record Promotion(
         return warnings;
     }
 
-    private void accept() {
+    private void accept(long planned) {
         requireDiverged();
+        if (planned != 0 && planned != replica.revision()) {
+            throw new FollowException("the copy has changed since the plan");
+        }
         String problem = Waits.result(loop.members.askLeader(FollowerMembers.Question.ACCEPT));
         // So that the response shows the new copy.
         replica.current();

@@ -21,6 +21,8 @@ import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthUserListRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.Member;
+import io.leme.wire.rpc.MemberListResponse;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.StatusRequest;
 import io.leme.wire.rpc.StatusResponse;
@@ -84,12 +86,18 @@ public final class SourceCheck {
     static long requireOneCluster(
             StoreSettings store, FollowSettings follow, Function<URI, SourceMember> connect) {
         Set<Long> ids = new HashSet<>();
+        Set<List<Long>> memberships = new HashSet<>();
         List<String> problems = new ArrayList<>();
         for (URI endpoint : follow.endpoints()) {
             try (var source = connect.apply(endpoint)) {
                 // A member tells this also without a quorum.
                 ids.add(requireStatus(source).getHeader().getClusterId());
                 require(source, store);
+                MemberListResponse list = source.members();
+                if (list.getHeader().getClusterId() != 0) {
+                    memberships.add(
+                            list.getMembersList().stream().map(Member::getID).sorted().toList());
+                }
             } catch (StatusRuntimeException failure) {
                 problems.add(endpoint + ": " + describe(failure));
             }
@@ -99,7 +107,7 @@ public final class SourceCheck {
                     "cannot reach the source, check its URLs and the certificates: "
                             + String.join("; ", problems));
         }
-        if (ids.size() > 1) {
+        if (ids.size() > 1 || memberships.size() > 1) {
             throw new FollowException("the URLs belong to different clusters");
         }
         return ids.iterator().next();

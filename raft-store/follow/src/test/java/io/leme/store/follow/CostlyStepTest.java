@@ -13,7 +13,7 @@ final class CostlyStepTest {
 
     @Test
     void thePauseDoublesUpToAQuarterOfAnHour() {
-        var step = new CostlyStep(() -> TimeUnit.SECONDS.toNanos(seconds));
+        var step = new CostlyStep(() -> TimeUnit.SECONDS.toNanos(seconds), 1);
         List<Long> runs = new ArrayList<>();
         CostlyStep.Step failing =
                 () -> {
