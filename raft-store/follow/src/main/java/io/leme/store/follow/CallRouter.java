@@ -183,6 +183,9 @@ final class CallRouter implements AutoCloseable {
             if (writes && !held) {
                 requireWritable();
             }
+            if (replica.outdatedUsers.areOutdated()) {
+                throw new StoreErrorException(StoreError.USERS_OUTDATED);
+            }
             Duration left = Replica.TIMEOUT.minus(replica.since(startNanos));
             if (left.isNegative() || !state.isCurrentCopy()) {
                 throw new StoreErrorException(StoreError.SOURCE_UNAVAILABLE);

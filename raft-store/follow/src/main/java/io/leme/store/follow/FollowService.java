@@ -70,10 +70,11 @@ final class FollowService extends FollowGrpc.FollowImplBase {
         // Forked, so that a client that gives up does not look like a failure of the source.
         Context context = Context.current().fork();
         return member.promote(request, context.wrap(() -> authorize(member.router)))
-                .thenCompose(warnings ->
-                        member.router.submit(
-                                0,
-                                () -> remarks(member, request).addAllWarnings(warnings).build()));
+                .thenApply(FollowStatus.newBuilder()::addAllWarnings)
+                .thenCompose(remarks ->
+                        request.getAction() == Action.PLAN && member.replica.state().isFollower()
+                                ? member.router.submit(0, () -> completePlan(member, remarks))
+                                : CompletableFuture.completedFuture(remarks.build()));
     }
 
     /// A planned promotion needs a caller who is root at the source now. Other commands have to
@@ -86,18 +87,14 @@ final class FollowService extends FollowGrpc.FollowImplBase {
         });
     }
 
-    private static FollowStatus.Builder remarks(Follower member, PromoteRequest request) {
-        FollowStatus.Builder remarks = FollowStatus.newBuilder();
-        if (request.getAction() == Action.PLAN && member.replica.state().isFollower()) {
-            remarks.addAllSettings(
-                    new UncopiedSettings(member.replica).lines(member.monitor.member()));
-            if (member.replica.outdatedUsers.areOutdated()) {
-                remarks.addWarnings(
-                        "users have changed at the source and were not copied, so old"
-                                + " passwords and rights become valid again");
-            }
+    private static FollowStatus completePlan(Follower member, FollowStatus.Builder remarks) {
+        remarks.addAllSettings(new UncopiedSettings(member.replica).lines(member.monitor.member()));
+        if (member.replica.outdatedUsers.areOutdated()) {
+            remarks.addWarnings(
+                    "users have changed at the source and were not copied, so old"
+                            + " passwords and rights become valid again");
         }
-        return remarks;
+        return remarks.build();
     }
 
     private static Status statusOf(Throwable failure) {

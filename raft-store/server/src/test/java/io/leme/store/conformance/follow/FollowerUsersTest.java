@@ -94,6 +94,12 @@ class FollowerUsersTest extends TwoSites {
     @Test
     void outdatedUsersOutlastARestartAndAllowAForcedPromotion() throws Exception {
         rotateRootPassword();
+        assertThat(
+                        follower.call(
+                                        FollowGrpc.getPromoteMethod(),
+                                        PromoteRequest.getDefaultInstance())
+                                .says("are outdated"))
+                .isTrue();
         var beside = PromoteRequest.newBuilder().setRevisionBump(1000).setAllowTwoWriters(true);
         assertThat(
                         follower.call(FollowGrpc.getPromoteMethod(), beside.build())
