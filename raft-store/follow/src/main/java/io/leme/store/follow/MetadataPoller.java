@@ -239,7 +239,12 @@ final class MetadataPoller {
         }
     }
 
+    /// A proxy keeps its connection while the source behind it is wiped.
     private void copy(FollowChange.Content content) {
+        long own = replica.revision();
+        if (source.header().getRevision() < own) {
+            throw new FollowException("the source has changed behind its connection");
+        }
         Waits.result(replica.copy(session, content));
     }
 }

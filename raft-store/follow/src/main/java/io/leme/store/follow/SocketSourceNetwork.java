@@ -28,7 +28,7 @@ record SocketSourceNetwork(FollowSettings settings) implements SourceNetwork {
     @Override
     public Connection connect(URI endpoint) throws IOException {
         var member =
-                new MemberConnection(
+                MemberConnection.once(
                         new SnapshotDownload.Member(
                                 endpoint,
                                 settings.authority(),

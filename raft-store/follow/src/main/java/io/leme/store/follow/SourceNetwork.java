@@ -13,7 +13,8 @@ public interface SourceNetwork {
         return new SocketSourceNetwork(settings);
     }
 
-    /// Connects with the first call.
+    /// Connects with the first call and never again, so that a check of the member holds for all
+    /// later calls.
     ///
     /// @throws IOException if the certificates can't be used
     Connection connect(URI endpoint) throws IOException;

@@ -19,7 +19,12 @@ import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.netty.channel.AbstractChannel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -27,6 +32,8 @@ import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,6 +41,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -56,13 +65,26 @@ public final class MemberConnection implements AutoCloseable {
 
     /// Connects with the first call.
     public MemberConnection(SnapshotDownload.Member member) throws IOException {
+        this(member, _ -> {});
+    }
+
+    private MemberConnection(SnapshotDownload.Member member, Consumer<ChannelPipeline> sockets)
+            throws IOException {
         this.member = member;
         try {
-            this.channel = open();
+            this.channel = open(sockets);
         } catch (IOException | RuntimeException failure) {
             var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             throw failure;
         }
+    }
+
+    /// All its calls reach one process. When that connection has ended they fail with a
+    /// [ConnectException], because another member may have the address now.
+    public static MemberConnection once(SnapshotDownload.Member member) throws IOException {
+        var connected = new AtomicBoolean();
+        return new MemberConnection(
+                member, socket -> socket.addFirst(new FirstConnection(connected)));
     }
 
     /// Connects to the first member that takes the credentials and reaches a leader.
@@ -164,7 +186,7 @@ public final class MemberConnection implements AutoCloseable {
         }
     }
 
-    private ManagedChannel open() throws IOException {
+    private ManagedChannel open(Consumer<ChannelPipeline> sockets) throws IOException {
         var socket = new SocketUrl(member.endpoint());
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(ListenSocket.address(member.endpoint()))
@@ -175,11 +197,13 @@ public final class MemberConnection implements AutoCloseable {
                         // after most responses.
                         .flowControlWindow(WINDOW_BYTES);
         if (socket.unixPath().isPresent()) {
-            builder.channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
+            builder.channelFactory(
+                            () -> prepared(new NioDomainSocketChannel(), sockets),
+                            UnixDomainSocketAddress.class)
                     .withOption(ChannelOption.SO_KEEPALIVE, null)
                     .overrideAuthority("localhost");
         } else {
-            builder.channelType(NioSocketChannel.class);
+            builder.channelFactory(() -> prepared(new NioSocketChannel(), sockets));
         }
         if (!socket.isSecure()) {
             return builder.usePlaintext().build();
@@ -200,5 +224,39 @@ public final class MemberConnection implements AutoCloseable {
     public void close() {
         channel.shutdownNow();
         var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+
+    private static AbstractChannel prepared(
+            AbstractChannel socket, Consumer<ChannelPipeline> sockets) {
+        sockets.accept(socket.pipeline());
+        return socket;
+    }
+
+    /// Lets its socket connect only if no earlier one has.
+    private static final class FirstConnection extends ChannelDuplexHandler {
+        private final AtomicBoolean connected;
+
+        FirstConnection(AtomicBoolean connected) {
+            this.connected = connected;
+        }
+
+        @Override
+        public void connect(
+                ChannelHandlerContext context,
+                SocketAddress remote,
+                SocketAddress local,
+                ChannelPromise promise)
+                throws Exception {
+            if (connected.get()) {
+                throw new ConnectException("the connection has ended");
+            }
+            super.connect(context, remote, local, promise);
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) throws Exception {
+            connected.set(true);
+            super.channelActive(context);
+        }
     }
 }

@@ -1,26 +1,35 @@
 package io.leme.store.conformance.follow;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Metadata;
 import io.leme.store.command.Fence;
 import io.leme.store.conformance.process.Transport;
 import io.leme.store.conformance.process.WireClient;
 import io.leme.store.conformance.process.WireStream;
+import io.leme.store.rpc.MemberConnection;
+import io.leme.store.rpc.SnapshotDownload;
 import io.leme.wire.election.ElectionGrpc;
 import io.leme.wire.election.LeaderRequest;
 import io.leme.wire.rpc.AlarmRequest;
+import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseRevokeRequest;
+import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchProgressRequest;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +117,28 @@ class StaleFollowerTest extends TwoSites {
                             "--max-txn-ops=99");
         }
         assertThat(follower.renew(200).orFail().getTTL()).isEqualTo(3000);
+    }
+
+    @Test
+    void aConnectionToTheSourceNeverReachesItsNextProcess() throws Exception {
+        var member =
+                new SnapshotDownload.Member(
+                        URI.create(source.url),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        try (var connection = MemberConnection.once(member)) {
+            var keys = KVGrpc.newBlockingStub(connection.channel());
+            var request = RangeRequest.newBuilder().setKey(Site.ALL).setSerializable(true).build();
+            assertThat(keys.range(request).getCount()).isZero();
+
+            source.start();
+
+            assertEventually(() ->
+                    assertThatThrownBy(() -> keys.range(request))
+                            .hasMessageStartingWith("UNAVAILABLE")
+                            .hasCauseInstanceOf(ConnectException.class));
+        }
     }
 
     private void grant(long id, long ttlSeconds) {
