@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.ControllerSet;
 import io.leme.gateway.admission.plugin.LimitRanger;
 import io.leme.gateway.cel.DeviceSelectors;
 import io.leme.gateway.encryption.EncryptionFile;
@@ -57,6 +58,7 @@ final class PathLiteralsTest {
                         GatewayServer.class,
                         HistoryGroup.class,
                         SimulationSettings.class,
+                        ControllerSet.class,
                         LemeMain.class)) {
             classes.addAll(moduleOf(member));
         }
