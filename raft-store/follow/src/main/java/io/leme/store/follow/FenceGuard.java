@@ -78,7 +78,7 @@ final class FenceGuard implements Runnable {
     /// Empty unless it is the source, because another cluster never had the fence.
     private Optional<URI> remove(SourceMember source, Fence fence) {
         try {
-            SourceCheck.requireStatus(source);
+            SourceCheck.requireVersion(source.status().getVersion());
             source.remove(fence);
             identity.requireNoSplit(source);
             return Optional.of(source.endpoint()).filter(_ -> identity.mayBeSource(source));

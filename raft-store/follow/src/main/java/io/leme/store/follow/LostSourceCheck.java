@@ -106,11 +106,7 @@ record LostSourceCheck(Replica replica, SourceMonitor monitor, LeaderLoop loop) 
                 return Optional.of(runs);
             }
             return answered
-                    ? Optional.of(
-                            new Finding(
-                                    false,
-                                    url
-                                            + " runs without a leader, and the other members may have one"))
+                    ? Optional.of(new Finding(false, url + " has no leader, but other members may"))
                     : Optional.empty();
         }
     }

@@ -163,7 +163,7 @@ public final class SourceCheck {
         return version.matches("3\\.[5-7]\\..*") && !version.matches("3\\.5\\.[0-4](\\D.*)?");
     }
 
-    private static void requireVersion(String version) {
+    static void requireVersion(String version) {
         if (!isSupported(version)) {
             throw new FollowException(
                     "the source is etcd " + version + ", but only 3.5.5 to 3.7 can be followed");

@@ -32,6 +32,7 @@ final class SourceMonitor implements Runnable {
     private final Executor threads;
     private final SourceIdentity identity;
     private final RetryPause pause;
+    private final RetryPause refusalPause;
     private final AtomicReference<@Nullable SourceMember> healthy = new AtomicReference<>();
     private volatile long sourceRevision;
     private volatile boolean fencedByOther;
@@ -43,6 +44,9 @@ final class SourceMonitor implements Runnable {
     /// The revision that ends that measurement; 0 until the source has told it.
     private long awaited;
 
+    /// Whether a member has refused the credentials since the last pause.
+    private boolean wasRefused;
+
     SourceMonitor(Replica replica, Executor threads) {
         this.replica = replica;
         this.threads = threads;
@@ -50,6 +54,9 @@ final class SourceMonitor implements Runnable {
         this.pause =
                 new RetryPause(
                         replica.parts.ticker(), INTERVAL.dividedBy(4), INTERVAL.multipliedBy(2));
+        this.refusalPause =
+                new RetryPause(
+                        replica.parts.ticker(), INTERVAL.multipliedBy(2), Duration.ofSeconds(15));
     }
 
     @Nullable SourceMember member() {
@@ -87,8 +94,9 @@ final class SourceMonitor implements Runnable {
             if (replica.changes.until(this::isNeeded, Duration.ofHours(1))) {
                 FollowState before = replica.state();
                 replica.settings.endpoints().forEach(this::use);
-                // A source that has diverged answers, and each login is costly for it.
-                Duration time = pause.next().multipliedBy(before.hasDiverged() ? 4 : 1);
+                // Each login is costly for a source that answers.
+                Duration time = (wasRefused || before.hasDiverged() ? refusalPause : pause).next();
+                wasRefused = false;
                 replica.changes.until(() -> !replica.state().equals(before), time);
             }
         }
@@ -107,8 +115,7 @@ final class SourceMonitor implements Runnable {
                     && !SourceMember.isTransient(refused)
                     && !SourceMember.is(refused, StoreError.NOT_FOR_LEARNERS)) {
                 replica.outdatedUsers.failed(endpoint, refused);
-                // Checking a wrong password is costly for the source.
-                replica.pause(Replica.TIMEOUT);
+                wasRefused = true;
             }
         }
         awaited = 0;
@@ -120,7 +127,7 @@ final class SourceMonitor implements Runnable {
     private void watchOver(SourceMember source) {
         boolean used = false;
         try {
-            SourceCheck.requireStatus(source);
+            SourceCheck.requireVersion(source.status().getVersion());
             while (isNeeded() && (!used || source.equals(member()))) {
                 beginMeasurement();
                 Replica.Applied before = replica.applied();
@@ -154,6 +161,8 @@ final class SourceMonitor implements Runnable {
                     replica.changes.signal();
                 } else {
                     pause.reset();
+                    refusalPause.reset();
+                    wasRefused = false;
                 }
                 FollowState state = before.state();
                 measure(state);
