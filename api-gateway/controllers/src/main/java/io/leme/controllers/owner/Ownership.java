@@ -13,6 +13,7 @@ import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.IndependentSteps;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -12,6 +12,7 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

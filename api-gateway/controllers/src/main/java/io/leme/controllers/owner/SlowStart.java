@@ -1,6 +1,7 @@
 package io.leme.controllers.owner;
 
 import io.leme.machinery.workqueue.IndependentSteps;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

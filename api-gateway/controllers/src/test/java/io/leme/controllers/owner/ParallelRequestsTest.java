@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.IndependentSteps;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -21,6 +22,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ParallelRequestsTest {
     private static final List<Integer> ITEMS = IntStream.range(0, 100).boxed().toList();
+
+    @Test
+    void aRequestThatEndsInAnErrorIsNoSuccess() {
+        Consumer<Integer> request =
+                _ -> {
+                    throw new StackOverflowError();
+                };
+
+        assertThatThrownBy(() -> ParallelRequests.send(ITEMS, request))
+                .isInstanceOf(StackOverflowError.class);
+    }
 
     @Test
     void aRequestThatHangsHoldsUpNoOther() {

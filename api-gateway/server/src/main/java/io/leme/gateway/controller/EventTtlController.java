@@ -10,6 +10,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.workqueue.IndependentSteps;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,13 +71,15 @@ public final class EventTtlController {
     void sweep() {
         Instant now = clock.instant();
         Instant limit = now.minus(ttl);
+        var steps = new IndependentSteps();
         var slice = new TimeSlice();
         for (ApiObject event : events.listReadable("", ListOptions.ALL).items()) {
             slice.check();
             if (lastObserved(event, now).filter(time -> time.isBefore(limit)).isPresent()) {
-                delete(event);
+                steps.run(() -> delete(event));
             }
         }
+        steps.finish();
     }
 
     private void delete(ApiObject event) {

@@ -13,15 +13,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 
 /// Collects what is left in a terminating namespace, and writes it into the conditions of its
 /// status.
+///
+/// Threads: several add kinds at once.
 final class NamespaceConditionUpdater {
-    private final Map<String, Integer> resources = new TreeMap<>();
-    private final Map<String, Integer> finalizers = new TreeMap<>();
-    private final List<String> failures = new ArrayList<>();
+    private final Map<String, Integer> resources = new ConcurrentSkipListMap<>();
+    private final Map<String, Integer> finalizers = new ConcurrentSkipListMap<>();
+    private final Set<String> failures = new ConcurrentSkipListSet<>();
     private final List<GroupVersion> undiscovered = new ArrayList<>();
 
     /// Adds the remaining objects of a kind.

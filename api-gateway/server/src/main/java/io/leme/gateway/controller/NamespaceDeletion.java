@@ -4,7 +4,6 @@ import static io.leme.gateway.controller.NamespaceReconciler.CONTROLLER;
 
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
@@ -16,9 +15,11 @@ import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.workqueue.IndependentSteps;
-import java.util.ArrayList;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,19 +61,26 @@ record NamespaceDeletion(
         }
     }
 
+    /// Resources of one name are emptied in turn, because they are mostly versions of one kind.
     private void delete(List<Resource> resources, NamespaceConditionUpdater remains) {
-        List<Resource> failed = new ArrayList<>();
-        for (Resource resource : resources) {
-            ResourceDefinition definition = resource.definition();
-            if (definition.namespaced()
-                    && definition.verbs().containsAll(List.of("list", "delete"))
-                    && !deleteCollection(resource, remains)) {
-                failed.add(resource);
-            }
-        }
-        // These come last, because each object may wait for a webhook. Their failures are noted.
-        var steps = new IndependentSteps();
-        steps.runEach(failed, resource -> deleteEach(resource, steps));
+        Map<String, List<Resource>> byName =
+                resources.stream()
+                        .filter(each -> each.definition().namespaced())
+                        .filter(each ->
+                                each.definition().verbs().containsAll(List.of("list", "delete")))
+                        .collect(
+                                Collectors.groupingBy(
+                                        each -> each.definition().resource().resource()));
+        ParallelRequests.send(
+                List.copyOf(byName.values()),
+                versions -> {
+                    for (Resource resource : versions) {
+                        if (!deleteCollection(resource, remains)) {
+                            // The kind's failure is noted already.
+                            new IndependentSteps().run(() -> deleteEach(resource));
+                        }
+                    }
+                });
     }
 
     /// @return false if it has stopped at an object that can't be read or deleted
@@ -95,19 +103,21 @@ record NamespaceDeletion(
         }
     }
 
-    private void deleteEach(Resource resource, IndependentSteps steps) {
+    private void deleteEach(Resource resource) {
         List<ApiObject> objects = resource.listReadable(name(), ListOptions.ALL).items();
         requireSameNamespace();
-        for (ApiObject each : objects) {
-            var same =
-                    new ApiDeleteOptions(
-                            false,
-                            each.meta().uid(),
-                            "",
-                            Optional.empty(),
-                            Optional.of(PropagationPolicy.BACKGROUND));
-            steps.run(() -> resource.delete(CONTROLLER, each.name(), same));
-        }
+        ParallelRequests.send(
+                objects,
+                each -> {
+                    var same =
+                            new ApiDeleteOptions(
+                                    false,
+                                    each.meta().uid(),
+                                    "",
+                                    Optional.empty(),
+                                    Optional.of(PropagationPolicy.BACKGROUND));
+                    resource.delete(CONTROLLER, each.name(), same);
+                });
     }
 
     /// Another gateway or a user may have finalized the namespace, and its name may be in use

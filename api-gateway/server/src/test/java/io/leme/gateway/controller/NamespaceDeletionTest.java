@@ -1,11 +1,16 @@
 package io.leme.gateway.controller;
 
+import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +30,26 @@ class NamespaceDeletionTest extends FailingAdmissionFixture {
         ApiObject team = createIn(namespaces, "", TEAM);
         createIn(configMaps, "team", "{'metadata':{'name':'a'}}");
         createIn(configMaps, "team", "{'metadata':{'name':'b'}}");
+        createIn(secrets, "team", "{'metadata':{'name':'s'}}");
         delete(namespaces, team, null);
+    }
+
+    @Test
+    void kindsAndObjectsWaitForAWebhookTogether() {
+        var first = new AtomicBoolean(true);
+        Set<String> waiting = ConcurrentHashMap.newKeySet();
+        admitWith(request -> {
+            if (request.name().equals("a") && first.getAndSet(false)) {
+                throw ApiErrors.internal("timeout");
+            }
+            waiting.add(request.name());
+            eventually(() -> waiting.containsAll(List.of("a", "b", "s")));
+        });
+
+        assertThat(reconciler.reconcileTerminating("team")).isFalse();
+
+        assertThat(left(configMaps)).isEmpty();
+        assertThat(left(secrets)).isEmpty();
     }
 
     @Test

@@ -122,7 +122,7 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
         try {
             deletion.run();
         } catch (ApiException failure) {
-            if (CustomResourceDeletion.isRefusal(failure)) {
+            if (!failure.is(StatusReason.SERVER_TIMEOUT)) {
                 String why = failure.status().message();
                 var _ =
                         update(

@@ -15,18 +15,12 @@ import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.workqueue.WorkGate;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
 /// Deletes all objects of a terminating definition, and waits for those that have finalizers.
@@ -40,10 +34,6 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     private static final long REPEAT_SECONDS = 60;
 
     private static final Duration PAUSE_AFTER_WATCH = Duration.ofMillis(100);
-    private static final int SERVER_ERRORS = 500;
-
-    /// Deletes that run at the same time; the store commits them together.
-    private static final int WORKERS = 8;
 
     /// Returns when no object is left, or when the definition is gone.
     ///
@@ -66,44 +56,16 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
         }
     }
 
-    /// Whether the error is about an object, and not about the store.
-    static boolean isRefusal(RuntimeException failure) {
-        return failure instanceof ApiException refusal
-                && (refusal.status().code() < SERVER_ERRORS
-                        || refusal.is(StatusReason.STORAGE_READ_ERROR))
-                && !refusal.is(StatusReason.TOO_MANY_REQUESTS);
-    }
-
     /// @return those that wait for finalizers
-    private Set<NamespacedName> delete(List<ApiObject> listed) throws InterruptedException {
-        Queue<ApiObject> queue = new ConcurrentLinkedQueue<>(listed);
-        Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
+    private Set<NamespacedName> delete(List<ApiObject> listed) {
         Set<NamespacedName> waiting = ConcurrentHashMap.newKeySet();
-        Runnable worker =
-                () -> {
-                    for (ApiObject next = queue.poll(); next != null; next = queue.poll()) {
-                        try {
-                            if (remains(next)) {
-                                waiting.add(next.name());
-                            }
-                        } catch (RuntimeException failure) {
-                            failures.add(failure);
-                            if (!isRefusal(failure)) {
-                                queue.clear();
-                            }
-                        }
+        ParallelRequests.send(
+                listed,
+                each -> {
+                    if (remains(each)) {
+                        waiting.add(each.name());
                     }
-                };
-        try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
-            Callable<Object> each = Executors.callable(WorkGate.inCurrentEpoch(worker));
-            workers.invokeAll(Collections.nCopies(Math.min(WORKERS, listed.size()), each));
-        }
-        if (!failures.isEmpty()) {
-            throw failures.stream()
-                    .filter(failure -> !isRefusal(failure))
-                    .findFirst()
-                    .orElseGet(failures::element);
-        }
+                });
         return waiting;
     }
 

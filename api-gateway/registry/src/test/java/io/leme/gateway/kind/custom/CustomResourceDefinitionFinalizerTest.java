@@ -29,6 +29,28 @@ import org.junit.jupiter.api.Test;
 /// The deletion of definitions, with the objects that they define.
 class CustomResourceDefinitionFinalizerTest extends CustomResourceDefinitionFixture {
     @Test
+    void aWebhookThatIsDownForManyObjectsHoldsUpNoOther() {
+        Gateway gateway =
+                new Gateway(
+                        onDelete(request -> {
+                            if (request.name().startsWith("guarded")) {
+                                throw ApiErrors.internal("the webhook is down");
+                            }
+                        }));
+        define();
+        Resource boats = gateway.boats();
+        for (int i = 0; i < 40; i++) {
+            create(boats, "{'metadata':{'name':'guarded" + i + "'}}");
+        }
+        create(boats, "{'metadata':{'name':'last'}}");
+
+        deleteDefinition();
+
+        eventually(() -> terminating().contains("the webhook is down"));
+        assertThat(names(boats.list("", ListOptions.ALL))).hasSize(40).doesNotContain("last");
+    }
+
+    @Test
     void aLateFinalizerLeavesANewDefinitionOfTheSameNameAlone() throws InterruptedException {
         Gateway gateway = new Gateway(NO_ADMISSION);
         define();

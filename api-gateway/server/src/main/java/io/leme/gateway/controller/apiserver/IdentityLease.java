@@ -7,6 +7,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.workqueue.IndependentSteps;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -85,13 +86,16 @@ public final class IdentityLease {
     public void collectGarbage() {
         object.map(SystemObject::resource)
                 .ifPresent(leases -> {
+                    var steps = new IndependentSteps();
                     for (ApiObject lease :
                             leases.listReadable(NAMESPACE, ListOptions.ALL).items()) {
                         if (StoreSharing.IDENTITY.equals(lease.label(StoreSharing.IDENTITY_LABEL))
                                 && isExpired(lease.tree().path("spec"))) {
-                            new SystemObject(leases, lease.name()).delete(lease.tree());
+                            var expired = new SystemObject(leases, lease.name());
+                            steps.run(() -> expired.delete(lease.tree()));
                         }
                     }
+                    steps.finish();
                 });
     }
 

@@ -1,8 +1,7 @@
-package io.leme.controllers.owner;
+package io.leme.machinery.workqueue;
 
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.workqueue.IndependentSteps;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -12,7 +11,7 @@ import java.util.function.Consumer;
 /// Makes a request for each of many objects. One that hangs or is refused holds up no other.
 public final class ParallelRequests {
     /// More gain nothing, since the requests run on this machine's processors.
-    static final int MAX_PARALLEL = 32;
+    public static final int MAX_PARALLEL = 32;
 
     private ParallelRequests() {}
 
@@ -24,14 +23,17 @@ public final class ParallelRequests {
             return;
         }
         Queue<T> waiting = new ConcurrentLinkedQueue<>(items);
-        Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < Math.min(items.size(), MAX_PARALLEL); i++) {
-                threads.execute(() -> work(waiting, request, failures));
+                threads.execute(WorkGate.inCurrentEpoch(() -> work(waiting, request, failures)));
             }
         }
-        if (!failures.isEmpty()) {
-            throw failures.remove();
+        if (failures.peek() instanceof Error broken) {
+            throw broken;
+        }
+        if (failures.peek() instanceof RuntimeException failure) {
+            throw failure;
         }
     }
 
@@ -44,14 +46,15 @@ public final class ParallelRequests {
         return List.copyOf(succeeded);
     }
 
-    private static <T> void work(
-            Queue<T> waiting, Consumer<T> request, Queue<RuntimeException> failures) {
+    private static <T> void work(Queue<T> waiting, Consumer<T> request, Queue<Throwable> failures) {
         for (T item = waiting.poll(); item != null; item = waiting.poll()) {
             try {
                 request.accept(item);
-            } catch (RuntimeException failure) {
+            } catch (RuntimeException | Error failure) {
                 failures.add(failure);
-                if (failure instanceof ApiException api && api.is(StatusReason.SERVER_TIMEOUT)) {
+                if (Thread.currentThread().isInterrupted()
+                        || (failure instanceof ApiException api
+                                && api.is(StatusReason.SERVER_TIMEOUT))) {
                     waiting.clear();
                 }
             }
