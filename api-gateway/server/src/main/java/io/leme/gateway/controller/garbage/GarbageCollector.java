@@ -10,11 +10,7 @@ import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
-import io.leme.machinery.meta.option.ResourceVersionMatch;
-import io.leme.machinery.meta.selector.FieldSelector;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.workqueue.Backoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
@@ -30,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -190,28 +187,49 @@ public final class GarbageCollector implements AutoCloseable {
         return node.terminating() || deleteUnlessOwned(node);
     }
 
-    /// Lets an owner go when no dependent blocks it. It waits while a possible dependent can't be
-    /// read. After that the dependents are listed, because the graph learns of them later than the
-    /// caches.
+    /// Lets an owner go when no dependent blocks it. Orphaning does not rely on the graph, because
+    /// a dependent that a watch reports late would be deleted.
     private boolean release(OwnerGraphNode owner) {
         if (isBlocked(owner)) {
             return true;
         }
-        if (hasUnreadable.test(owner.name().namespace()) || !client.knowsAllKinds()) {
-            if (delayed.add(owner.uid())) {
-                LOG.warn(
-                        "The deletion of {} waits until all its possible dependents can be read.",
-                        owner.name());
-            }
+        if (waitsForUnreadable(owner)) {
             return false;
         }
-        // The graph is asked again, because a kind may have been added meanwhile.
-        if (isBlocked(owner) || (delayed.contains(owner.uid()) && client.isBlocked(owner))) {
+        // A value that has become readable may have an old revision.
+        boolean wasDelayed = delayed.contains(owner.uid());
+        if ((wasDelayed || owner.isOrphaning())
+                && client.isBlocked(owner, wasDelayed ? Map.of() : revisions())) {
+            return false;
+        }
+        // Both are asked again, because they may have changed meanwhile.
+        if (isBlocked(owner) || (owner.isOrphaning() && waitsForUnreadable(owner))) {
             return false;
         }
         client.removeFinalizer(
                 owner, owner.isOrphaning() ? OwnerGraphNode.ORPHAN : OwnerGraphNode.FOREGROUND);
         return true;
+    }
+
+    /// Any value that can't be read may be a dependent that has to be orphaned. A deletion in the
+    /// foreground waits only for likely dependents, because one that it misses is collected later.
+    private boolean waitsForUnreadable(OwnerGraphNode owner) {
+        boolean any = hasUnreadable.test(owner.name().namespace());
+        boolean waits =
+                owner.isOrphaning()
+                        ? any || !client.knowsAllKinds()
+                        : any && client.hasUnreadableNamedAfter(owner);
+        if (waits && delayed.add(owner.uid())) {
+            LOG.warn(
+                    "The deletion of {} waits until its possible dependents can be read.",
+                    owner.name());
+        }
+        return waits;
+    }
+
+    private synchronized Map<GroupResource, Long> revisions() {
+        return monitors.values().stream()
+                .collect(Collectors.toMap(ResourceMonitor::groupResource, each -> each.revision));
     }
 
     private synchronized boolean isBlocked(OwnerGraphNode owner) {
@@ -263,21 +281,13 @@ public final class GarbageCollector implements AutoCloseable {
     /// When the watch ends, it starts again from the present state.
     private static final class ResourceMonitor implements AutoCloseable {
         private static final Duration PAUSE = Duration.ofSeconds(1);
-        private static final ListOptions LIST_AND_WATCH =
-                new ListOptions(
-                        LabelSelector.EVERYTHING,
-                        FieldSelector.EVERYTHING,
-                        "",
-                        ResourceVersionMatch.NOT_OLDER_THAN,
-                        0,
-                        "",
-                        Optional.empty(),
-                        true,
-                        Optional.of(true));
 
         private final Resource resource;
         private final GarbageCollector collector;
         private final ResourceReflector follower;
+
+        /// The graph has all changes before this revision.
+        private volatile long revision;
 
         ResourceMonitor(Resource resource, GarbageCollector collector) {
             this.resource = resource;
@@ -285,7 +295,7 @@ public final class GarbageCollector implements AutoCloseable {
             this.follower =
                     new ResourceReflector(
                             resource,
-                            LIST_AND_WATCH,
+                            GarbageCollectorClient.LIST_AND_WATCH,
                             new ResourceReflector.Pauses(PAUSE, PAUSE),
                             "garbage-" + resource.definition().resource().resource(),
                             this::handle);
@@ -324,6 +334,7 @@ public final class GarbageCollector implements AutoCloseable {
             Set<String> present = new HashSet<>();
             var series = new TextTree.Series();
             boolean reading = true;
+            revision = 0;
             while (true) {
                 switch (open.next()) {
                     case WatchSignal.Changed(var type, var object, _) -> {
@@ -336,12 +347,14 @@ public final class GarbageCollector implements AutoCloseable {
                         if (!isAddressOfService(meta)) {
                             collector.changed(this, type, node);
                         }
+                        revision = reading ? 0 : object.resourceVersion();
                     }
-                    case WatchSignal.Bookmark(long _, boolean initialEventsEnd) -> {
+                    case WatchSignal.Bookmark(long at, boolean initialEventsEnd) -> {
                         if (initialEventsEnd) {
                             reading = false;
                             collector.listed(this, present);
                             present.clear();
+                            revision = at;
                         }
                     }
                     case WatchSignal.Failed _, WatchSignal.Ended _ -> {

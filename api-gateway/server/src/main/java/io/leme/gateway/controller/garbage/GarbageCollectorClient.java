@@ -8,6 +8,8 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.UnservedKinds;
+import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
@@ -16,20 +18,41 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
+import io.leme.machinery.meta.option.ResourceVersionMatch;
+import io.leme.machinery.meta.selector.FieldSelector;
+import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Reads and changes objects for the collector. Each operation is idempotent.
 final class GarbageCollectorClient {
     private static final RequestContext COLLECTOR =
             RequestContext.ofController("generic-garbage-collector");
+
+    /// So much of an owner's name is left at least in the names that are generated from it.
+    private static final int KEPT_PREFIX = 40;
+
+    static final ListOptions LIST_AND_WATCH =
+            new ListOptions(
+                    LabelSelector.EVERYTHING,
+                    FieldSelector.EVERYTHING,
+                    "",
+                    ResourceVersionMatch.NOT_OLDER_THAN,
+                    0,
+                    "",
+                    Optional.empty(),
+                    true,
+                    Optional.of(true));
 
     private volatile Map<String, Resource> byKind = Map.of();
     private volatile Map<GroupResource, Resource> byName = Map.of();
@@ -52,6 +75,9 @@ final class GarbageCollectorClient {
         for (Resource resource : catalog.all()) {
             GroupVersionKind kind = resource.definition().kind();
             kinds.putIfAbsent(kind.apiVersion() + "/" + kind.kind(), resource);
+            // Kubernetes also finds an owner whose kind is written in lower case.
+            kinds.putIfAbsent(
+                    kind.apiVersion() + "/" + kind.kind().toLowerCase(Locale.ROOT), resource);
             names.putIfAbsent(resource.definition().resource().groupResource(), resource);
         }
         byKind = kinds;
@@ -68,15 +94,55 @@ final class GarbageCollectorClient {
         }
     }
 
-    /// Reads all resources that may have dependents of an owner, for one that blocks it.
-    boolean isBlocked(OwnerGraphNode owner) {
-        String namespace = owner.name().namespace();
+    /// Reads the most recent state of an owner's possible dependents, for one that blocks it.
+    ///
+    /// @param known the revisions before which objects need not be decoded
+    boolean isBlocked(OwnerGraphNode owner, Map<GroupResource, Long> known) {
+        var blocked = new AtomicBoolean();
+        ParallelRequests.send(
+                dependentResources(owner),
+                resource -> {
+                    GroupResource name = resource.definition().resource().groupResource();
+                    if (mayBlock(resource, owner, known.getOrDefault(name, 0L))) {
+                        blocked.set(true);
+                    }
+                });
+        return blocked.get();
+    }
+
+    /// Reads the initial events of a watch, because a list may need a conversion webhook.
+    private static boolean mayBlock(Resource resource, OwnerGraphNode owner, long known) {
+        try (ObjectWatch watch = resource.watchStored(owner.name().namespace(), LIST_AND_WATCH)) {
+            WatchSignal signal = watch.next();
+            while (signal instanceof WatchSignal.Changed(_, var object, _)
+                    && (object.resourceVersion() < known
+                            || !OwnerGraphNode.of(resource, object).blocks(owner))) {
+                signal = watch.next();
+            }
+            return !(signal instanceof WatchSignal.Bookmark(long _, boolean complete) && complete);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return true;
+        }
+    }
+
+    /// Controllers begin the names of dependents with that of their owner.
+    boolean hasUnreadableNamedAfter(OwnerGraphNode owner) {
+        NamespacedName name = owner.name();
+        String prefix = name.name().substring(0, Math.min(name.name().length(), KEPT_PREFIX));
+        return dependentResources(owner).stream()
+                .map(each -> each.listWithPlaceholders(name.namespace(), ListOptions.ALL))
+                .flatMap(each -> each.items().stream())
+                .anyMatch(
+                        each -> each.readError() != null && each.name().name().startsWith(prefix));
+    }
+
+    private List<Resource> dependentResources(OwnerGraphNode owner) {
         return byName.values().stream()
                 .filter(GarbageCollectorClient::isCollected)
-                .filter(resource -> namespace.isEmpty() || resource.definition().namespaced())
-                .anyMatch(resource ->
-                        resource.list(namespace, ListOptions.ALL).items().stream()
-                                .anyMatch(each -> OwnerGraphNode.of(resource, each).blocks(owner)));
+                .filter(each ->
+                        owner.name().namespace().isEmpty() || each.definition().namespaced())
+                .toList();
     }
 
     static boolean isCollected(Resource resource) {

@@ -87,7 +87,7 @@ record OwnerGraphNode(
     /// count.
     boolean matches(Owner owner, OwnerGraphNode dependent) {
         boolean cluster = name.namespace().isEmpty();
-        return resource.definition().kind().kind().equals(owner.kind())
+        return resource.definition().kind().kind().equalsIgnoreCase(owner.kind())
                 && name.name().equals(owner.name())
                 && (cluster || name.namespace().equals(dependent.name().namespace()));
     }

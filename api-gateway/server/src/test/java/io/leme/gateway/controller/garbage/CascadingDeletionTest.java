@@ -8,8 +8,11 @@ import io.leme.gateway.controller.FailingAdmissionFixture;
 import io.leme.gateway.controller.garbage.GarbageCollectorClient.OwnerState;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -65,6 +68,7 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
                     v1 | ConfigMap | owner | same | PRESENT
                     v1 | ConfigMap | owner | other | ABSENT
                     v1 | ConfigMap | other | same | ABSENT
+                    v1 | configmap | other | same | ABSENT
                     v1 | Secret | owner | same | ABSENT
                     v1 | Node | owner | same | ABSENT
                     v2 | ConfigMap | other | other | UNKNOWN
@@ -164,16 +168,52 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
         assertThat(owners(leaf)).isEmpty();
     }
 
-    @Test
-    void aDeletionInTheForegroundWaitsWhileAPossibleDependentIsUnreadable() {
-        delete(configMaps, map("owner", "", ""), PropagationPolicy.FOREGROUND);
+    @ParameterizedTest
+    @CsvSource({"ORPHAN, other, true", "FOREGROUND, owner-1, true", "FOREGROUND, other, false"})
+    void orphaningWaitsForAnyUnreadableValueAndTheForegroundForALikelyDependent(
+            PropagationPolicy policy, String unreadable, boolean waits) {
+        keys.put("/registry/secrets/default/" + unreadable, new byte[] {1}, 0);
+        delete(configMaps, map("owner", "", ""), policy);
         var looks = new AtomicInteger();
 
         try (var _ = GarbageCollector.start(catalog, _ -> looks.incrementAndGet() > 0)) {
-            eventually(() -> looks.get() > 1);
+            eventually(() -> looks.get() > 2 || left(configMaps).isEmpty());
+        }
+
+        assertThat(left(configMaps)).hasSize(waits ? 1 : 0);
+    }
+
+    @Test
+    void orphaningWaitsForADependentThatNoWatchHasReportedYet() {
+        ApiObject owner = map("owner", "", "");
+        var lagging = new LaggingResource(secrets, new AtomicInteger());
+
+        try (var _ =
+                GarbageCollector.start(
+                        new ResourceCatalog(List.of(configMaps, lagging)), _ -> false)) {
+            awaitInitialLists();
+            create(
+                    secrets,
+                    "{'metadata':{'name':'late','ownerReferences':[%s]}}"
+                            .formatted(reference(owner)));
+            delete(configMaps, owner, PropagationPolicy.ORPHAN);
+            eventually(() -> lagging.watches().get() > 2 || left(configMaps).isEmpty());
         }
 
         assertThat(left(configMaps)).containsExactly("owner");
+    }
+
+    /// Its first watch reports no objects.
+    private record LaggingResource(Resource real, AtomicInteger watches) implements Resource {
+        @Override
+        public ResourceDefinition definition() {
+            return real.definition();
+        }
+
+        @Override
+        public ObjectWatch watchStored(String namespace, ListOptions options) {
+            return real.watchStored(watches.getAndIncrement() == 0 ? "empty" : namespace, options);
+        }
     }
 
     @Test

@@ -68,8 +68,11 @@ class GarbageCollectorTest {
         create(CONFIG_MAPS, "ConfigMap", "kept", "");
         create(CONFIG_MAPS, "ConfigMap", "garbage", GONE);
 
+        create(CONFIG_MAPS, "ConfigMap", "orphaning", "");
+        delete("orphaning", PropagationPolicy.ORPHAN);
+
         try (GarbageCollector _ = GarbageCollector.start(withDeadWebhook(), _ -> false)) {
-            eventually(() -> !names(CONFIG_MAPS).contains("garbage"));
+            eventually(() -> names(CONFIG_MAPS).equals(List.of("kept")));
         }
 
         assertThat(names(CONFIG_MAPS)).contains("kept").doesNotContain("garbage");
@@ -145,7 +148,7 @@ class GarbageCollectorTest {
         IntStream.range(0, length).forEach(i -> addBlockedOwner("m" + i, "m" + (i + 1) % length));
 
         try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
-            deleteInTheForeground("m0");
+            delete("m0", PropagationPolicy.FOREGROUND);
             eventually(() -> names(CONFIG_MAPS).isEmpty());
         }
     }
@@ -159,7 +162,7 @@ class GarbageCollectorTest {
         addBlockedOwner("shared", "stays");
 
         try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
-            deleteInTheForeground("goes");
+            delete("goes", PropagationPolicy.FOREGROUND);
             eventually(() -> names(CONFIG_MAPS).equals(List.of("shared", "stays")));
         }
     }
@@ -179,10 +182,8 @@ class GarbageCollectorTest {
         maps.update(RequestContext.GATEWAY, name, "", owned, WriteOptions.DEFAULT);
     }
 
-    private void deleteInTheForeground(String name) {
-        var options =
-                new ApiDeleteOptions(
-                        false, "", "", Optional.empty(), Optional.of(PropagationPolicy.FOREGROUND));
+    private void delete(String name, PropagationPolicy policy) {
+        var options = new ApiDeleteOptions(false, "", "", Optional.empty(), Optional.of(policy));
         catalog.find(CONFIG_MAPS)
                 .orElseThrow()
                 .delete(RequestContext.GATEWAY, new NamespacedName("default", name), options);
