@@ -18,6 +18,7 @@ import io.leme.machinery.meta.TextList;
 import io.leme.machinery.placement.Taint;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.workqueue.IndependentSteps;
+import io.leme.machinery.workqueue.ParallelRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -183,14 +184,22 @@ public final class AttachDetachController {
                                         && each.status().path("attached").asBoolean())
                         .map(KubeObject::name)
                         .collect(Collectors.toSet());
+        List<Runnable> writes = new ArrayList<>();
         steps.run(() -> {
             // This write comes first. It fails if the kubelet has begun to use a volume meanwhile.
             node.ifPresent(found -> report(found, history.needed(), attached));
-            steps.runEach(surplus, client::delete);
+            surplus.forEach(each -> writes.add(() -> client.delete(each)));
         });
         if (node.isPresent()) {
-            history.needed().forEach((name, uses) -> steps.run(() -> attach(name, uses)));
+            steps.runEach(
+                    history.needed().entrySet(),
+                    each -> {
+                        if (mayAttach(each.getKey(), each.getValue())) {
+                            writes.add(() -> attach(each.getKey(), each.getValue().getFirst()));
+                        }
+                    });
         }
+        ParallelRequests.send(writes, Runnable::run);
         steps.finish();
     }
 
@@ -339,13 +348,22 @@ public final class AttachDetachController {
         }
     }
 
-    private void attach(String name, List<Use> uses) {
+    /// Tells the pods what keeps their volume from being attached.
+    private boolean mayAttach(String name, List<Use> uses) {
         Use use = uses.getFirst();
         KubeObject volume = use.volume();
         String node = nodeOf(use.pod());
-        if (attachments.get("", name).isPresent()) {
+        Optional<KubeObject> present = attachments.get("", name);
+        if (present.isPresent()) {
             holders.putIfAbsent(uniqueName(volume), node);
-            return;
+            String error = present.get().status().at("/attachError/message").asText();
+            if (!error.isEmpty()) {
+                warn(
+                        uses,
+                        "AttachVolume.Attach failed for volume \"%s\" : %s"
+                                .formatted(volume.name(), error));
+            }
+            return false;
         }
         if (use.pod()
                 .asPod()
@@ -354,7 +372,7 @@ public final class AttachDetachController {
                 .flatMap(entry -> boundVolume(use.pod(), entry).stream())
                 .noneMatch(bound -> bound.uid().equals(volume.uid()))) {
             // The volume may belong to another claim by now.
-            return;
+            return false;
         }
         List<String> modes = TextList.of(volume.spec().path("accessModes"));
         boolean shared = modes.contains("ReadWriteMany") || modes.contains("ReadOnlyMany");
@@ -363,16 +381,24 @@ public final class AttachDetachController {
                     "Multi-Attach error for volume \""
                             + volume.name()
                             + "\" Volume is still attached to another node";
-            uses.forEach(each ->
-                    context.events(client, NAME)
-                            .warning(each.pod(), "FailedAttachVolume", message));
-            return;
+            warn(uses, message);
+            return false;
         }
+        return true;
+    }
+
+    private void warn(List<Use> uses, String message) {
+        uses.forEach(each ->
+                context.events(client, NAME).warning(each.pod(), "FailedAttachVolume", message));
+    }
+
+    private void attach(String name, Use use) {
+        KubeObject volume = use.volume();
         ObjectNode attachment = ATTACHMENT.newObject("", name);
         attachment
                 .putObject("spec")
                 .put("attacher", driverOf(volume))
-                .put("nodeName", node)
+                .put("nodeName", nodeOf(use.pod()))
                 .putObject("source")
                 .put("persistentVolumeName", volume.name());
         client.createIfAbsent(ATTACHMENT, attachment);

@@ -8,10 +8,12 @@ import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ReclaimPolicy;
 import io.leme.machinery.view.StorageView;
 import io.leme.machinery.view.VolumePhase;
 import io.leme.machinery.view.VolumeView;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -20,6 +22,7 @@ import java.util.function.Predicate;
 /// claim.
 final class VolumeReclaimer extends ObjectController {
     private static final int WORKERS = 2;
+    private static final Duration RECHECK = Duration.ofSeconds(15);
     private static final String NOT_ERASED =
             "The built-in controllers erase no files. Erase them, then ";
 
@@ -27,6 +30,7 @@ final class VolumeReclaimer extends ObjectController {
     private static final String MIGRATED_TO = "pv.kubernetes.io/migrated-to";
 
     private final Informer claims;
+    private final Informer pods;
     private final VolumeEraser eraser;
 
     VolumeReclaimer(ControllerContext context, VolumeEraser eraser) {
@@ -37,6 +41,7 @@ final class VolumeReclaimer extends ObjectController {
                 VolumeBindings.ACCOUNT,
                 VolumeBindings.EVENT_SOURCE);
         this.eraser = eraser;
+        this.pods = context.informer(ApiKind.POD);
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
     }
 
@@ -171,12 +176,24 @@ final class VolumeReclaimer extends ObjectController {
     private void recycle(KubeObject volume) {
         if (!volume.spec().has("hostPath") && !volume.spec().has("nfs")) {
             fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
+        } else if (isInUse(volume)) {
+            events.normal(volume, "VolumeFailedRecycle", "Volume is used by pods");
+            controller.enqueueAt(volume.key(), context.monotonic().plus(RECHECK));
         } else if (eraser.erase(volume)) {
             unbind(volume);
             events.normal(volume, "VolumeRecycled", "Volume recycled");
         } else {
             events.warning(volume, "VolumeFailedRecycle", NOT_ERASED + "remove spec.claimRef.");
         }
+    }
+
+    /// A claim can be deleted by force under its pods. If its name is in use again, the pods count
+    /// for the new claim.
+    private boolean isInUse(KubeObject volume) {
+        NamespacedName claim = volume.asVolume().claim().orElseThrow();
+        return claims.get(claim).isEmpty()
+                && !pods.indexed(VolumeBindings.PODS_BY_CLAIM, claim.path()).stream()
+                        .allMatch(VolumeBindings::isDoneWithVolumes);
     }
 
     private void fail(KubeObject volume, String reason, String message) {

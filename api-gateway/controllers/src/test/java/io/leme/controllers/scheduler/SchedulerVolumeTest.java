@@ -23,6 +23,27 @@ class SchedulerVolumeTest extends SchedulerFixture {
         node("b", "topology.kubernetes.io/zone: two", "cpu: 1, pods: 9");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "{uid: null}", "{name: other, uid: other}"})
+    void aPodIsNotBoundIfAVolumeLeavesItsClaimWhileItWaitsForAnother(String reference) {
+        delayingClass("provisioner: csi.example.com");
+        volume("disk", "1Gi", "");
+        claim("data", "ReadWriteOnce");
+        claim("slow", "ReadWriteMany");
+        pod(
+                "web",
+                """
+                volumes:
+                - {name: a, persistentVolumeClaim: {claimName: data}}
+                - {name: b, persistentVolumeClaim: {claimName: slow}}
+                """);
+        completeBinding("data", "disk");
+
+        patch(ApiKind.VOLUME, "disk", "spec: {claimRef: " + reference + "}");
+
+        assertThat(whyPending("web")).endsWith("ClaimRef got reset for pv \"disk\"");
+    }
+
     @Test
     void aPodWaitsForItsClaimAndThenFollowsTheVolume() {
         pod("web", mounts("data"));

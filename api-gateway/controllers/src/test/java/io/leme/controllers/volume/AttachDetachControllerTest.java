@@ -1,5 +1,6 @@
 package io.leme.controllers.volume;
 
+import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.controllers.ClusterFixture;
@@ -9,6 +10,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,39 @@ class AttachDetachControllerTest extends ClusterFixture {
                             .formatted(node));
         }
         createBound("disk", "h1", "data");
+    }
+
+    @Test
+    void theDisksOfANodeWaitForAWebhookTogether() {
+        createPod("a", "data");
+        running.close();
+        removePodOfA();
+        createBound("other", "h2", "other");
+        createPod("a", "other");
+        var waiting = new AtomicInteger();
+        intercept(request -> {
+            if (request.kind().equals(ATTACHMENT)) {
+                waiting.incrementAndGet();
+                eventually(() -> waiting.get() > 1);
+            }
+        });
+
+        start(false);
+
+        assertThat(names(ATTACHMENT)).hasSize(1).doesNotContain(ON_A);
+    }
+
+    @Test
+    void aPodIsToldWhyItsDriverCannotAttach() {
+        createPod("a", "data");
+
+        patchStatus(ATTACHMENT, ON_A, "attachError: {message: no such disk}");
+
+        assertThat(events("on-a"))
+                .singleElement()
+                .asString()
+                .startsWith("FailedAttachVolume")
+                .endsWith("no such disk");
     }
 
     @Test

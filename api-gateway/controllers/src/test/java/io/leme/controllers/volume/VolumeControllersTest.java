@@ -43,6 +43,22 @@ class VolumeControllersTest extends ClusterFixture {
     }
 
     @Test
+    void aVolumeIsNotRecycledUnderAPodWhoseClaimIsGone() {
+        running.close();
+        run(context -> VolumeControllers.registerBinder(context, _ -> true));
+        volume("v", "persistentVolumeReclaimPolicy: Recycle");
+        claim("p-scratch", "");
+        create(POD, EPHEMERAL_POD);
+
+        delete(VOLUME_CLAIM, "p-scratch");
+        assertThat(phase(VOLUME, "v")).isEqualTo("Released");
+
+        patchStatus(POD, "p", "phase: Succeeded");
+        advanceSeconds(15);
+        assertThat(phase(VOLUME, "v")).isEqualTo("Available");
+    }
+
+    @Test
     void aClaimGetsTheSmallestFittingVolumeWithTheFewestAccessModes() {
         volume("small", "capacity: {storage: 500Mi}");
         volume("shared", "accessModes: [ReadWriteOnce, ReadWriteMany]");

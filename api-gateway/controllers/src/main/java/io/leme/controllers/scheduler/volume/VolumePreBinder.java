@@ -77,8 +77,8 @@ public record VolumePreBinder(ApiClient client, StorageObjects storage) {
         for (NamespacedName key : plan.claims()) {
             KubeObject claim = claim(key);
             Optional<KubeObject> volume = storage.volumeOf(claim);
+            requireUnderWay(plan, claim);
             if (!StorageObjects.isBound(claim) || volume.isEmpty()) {
-                requireUnderWay(plan, claim);
                 done = false;
             } else if (!NodeSelector.ofVolume(volume.get())
                     .map(nodes -> nodes.matches(node))
@@ -92,12 +92,12 @@ public record VolumePreBinder(ApiClient client, StorageObjects storage) {
         return done;
     }
 
-    /// Fails if the request for an unbound claim was withdrawn. A provisioner that can't serve the
-    /// selected node removes that annotation.
+    /// Fails if the request for a claim was withdrawn. A provisioner that can't serve the selected
+    /// node removes that annotation.
     private void requireUnderWay(VolumePlan plan, KubeObject claim) throws PlanFailedException {
         String volume = plan.existing().get(claim.key());
         if (volume != null) {
-            if (!volume(volume).asVolume().refersTo(claim.key(), claim.uid())) {
+            if (!volume(volume).asVolume().claimUid().equals(claim.uid())) {
                 throw new PlanFailedException("ClaimRef got reset for pv \"%s\"".formatted(volume));
             }
         } else if (!claim.annotation(ClaimView.SELECTED_NODE).orElse("").equals(plan.node())) {
