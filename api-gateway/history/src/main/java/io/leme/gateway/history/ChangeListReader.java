@@ -92,7 +92,10 @@ final class ChangeListReader {
     /// 0 for the oldest that the store has when it is read.
     private long firstRevision() {
         Location since = selector.since().map(name -> name.locate(store)).orElse(null);
-        Moment found = since == null ? null : since.lowerBound();
+        Moment found = since == null ? null : since.found();
+        if (found == null) {
+            found = selector.since().flatMap(MomentName::time).map(store::arrivedBy).orElse(null);
+        }
         return since == null || found == null || found.equals(since.oldest())
                 ? 0
                 : found.revision() + 1;

@@ -103,17 +103,17 @@ record MomentName(String text, Locator locator) {
 
     /// @throws ApiException Expired if the moment is older than the history
     Moment resolve(StoreHistory store) {
-        return in(locate(store));
+        return in(locate(store), store);
     }
 
     /// @param location the result of [#locate]
     /// @throws ApiException Expired if the moment is older than the history
-    Moment in(Location location) {
+    Moment in(Location location, StoreHistory store) {
         Moment found = location.found();
         if (found != null) {
             return found;
         }
-        Moment copied = location.lastCopied();
+        Moment copied = time().map(store::arrivedBy).orElse(null);
         if (copied != null) {
             throw ApiErrors.badRequest(
                     ("%s can't be found, because the store was behind its source"

@@ -47,7 +47,7 @@ final class MomentResource implements Resource {
         MomentName moment = MomentName.parse(name.name());
         Location location = moment.locate(store);
         ObjectNode json = HistoryGroup.object(KIND, name.name());
-        MomentName.write(moment.in(location), json);
+        MomentName.write(moment.in(location, store), json);
         MomentName.write(location.oldest(), json.putObject("oldest"));
         Optional.ofNullable(location.oldestStamped())
                 .ifPresent(first -> MomentName.write(first, json.putObject("oldestWithTime")));

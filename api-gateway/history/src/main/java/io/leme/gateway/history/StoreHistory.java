@@ -19,9 +19,11 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.StatusDetails;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The calls of the store that the history needs. Failures are [ApiException]s for the client.
 record StoreHistory(LemeClient client, InstantSource clock) {
@@ -46,8 +48,12 @@ record StoreHistory(LemeClient client, InstantSource clock) {
                 location.oldest().equals(location.found()) ? empty : location.found(),
                 empty,
                 empty,
-                location.newest(),
-                location.lastCopied());
+                location.newest());
+    }
+
+    /// The last revision that this store had received at a time; null before its history.
+    @Nullable Moment arrivedBy(Instant time) {
+        return call(() -> client.history().locateByArrival(Locator.time(time))).found();
     }
 
     ChangesPage changes(ChangesQuery query) {

@@ -42,7 +42,13 @@ final class FollowerCommandsTest {
                 assertEventually(
                         () -> assertThat(terminal.output("log" + key)).contains("--:--:--  3.0"));
                 Moment late = follower.client().history().locate(Locator.newest()).newest();
-                Instant gap = late.storedAt().minusMillis(1);
+                Instant gap =
+                        follower.client()
+                                .history()
+                                .locateByArrival(Locator.newest())
+                                .newest()
+                                .time()
+                                .minusMillis(1);
 
                 assertThat(late.time()).isNull();
                 assertThat(terminal.failure("get --at " + gap + key))

@@ -1,5 +1,6 @@
 package io.leme.client.grpc;
 
+import io.leme.client.error.Await;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.convert.HistoryConverter;
 import io.leme.client.history.ChangesPage;
@@ -18,6 +19,15 @@ public record GrpcHistory(UnaryCalls calls) implements History {
                 HistoryGrpc.getLocateMethod(),
                 HistoryConverter.request(locator),
                 HistoryConverter::location);
+    }
+
+    @Override
+    public Location locateByArrival(Locator locator) {
+        return Await.answer(
+                calls.read(
+                        HistoryGrpc.getLocateMethod(),
+                        HistoryConverter.request(locator),
+                        HistoryConverter::arrival));
     }
 
     @Override

@@ -16,6 +16,12 @@ public interface History {
         return Await.answer(locateAsync(locator));
     }
 
+    /// Like [#locate], with the times at which this cluster has stored the revisions. A follower
+    /// knows these also of revisions that it has copied late.
+    default Location locateByArrival(Locator locator) {
+        return locate(locator);
+    }
+
     default ChangesPage changes(ChangesQuery query) {
         return Await.answer(changesAsync(query));
     }

@@ -71,7 +71,7 @@ final class RetainedHistory {
     OptionalLong compactionUpTo(long window) {
         Location bounds;
         try {
-            bounds = store.locate(Locator.newest());
+            bounds = store.locateByArrival(Locator.newest());
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.UNIMPLEMENTED) {
                 throw failure;
@@ -117,11 +117,11 @@ final class RetainedHistory {
         Duration left = kept;
         while (true) {
             Instant earlier = time.minus(Collections.min(List.of(step, left)));
-            Moment found = store.locate(Locator.time(earlier)).lowerBound();
+            Moment found = store.locateByArrival(Locator.time(earlier)).found();
             if (found == null) {
                 return 0;
             }
-            Instant written = Objects.requireNonNull(found.storedAt());
+            Instant written = Objects.requireNonNull(found.time());
             Instant next =
                     found.revision() < newest.revision() ? timeOf(found.revision() + 1) : null;
             Instant replaced = next == null || next.isAfter(time) ? time : next;
@@ -135,14 +135,14 @@ final class RetainedHistory {
     }
 
     private @Nullable Instant timeOf(long revision) {
-        Moment found = store.locate(Locator.revision(revision)).found();
-        return found == null ? null : found.storedAt();
+        Moment found = store.locateByArrival(Locator.revision(revision)).found();
+        return found == null ? null : found.time();
     }
 
     /// Whether a revision is in the younger half of the retention. A gateway with the same flag
     /// never compacts that far, even if its clock differs a little.
     private boolean isRecent(Moment moment) {
-        Instant written = Objects.requireNonNull(moment.storedAt());
+        Instant written = Objects.requireNonNull(moment.time());
         return retention
                 .time()
                 .map(time -> written.isAfter(clock.instant().minus(time.dividedBy(2))))
@@ -175,7 +175,7 @@ final class RetainedHistory {
     }
 
     private long revisionOf(Locator locator) {
-        Moment found = store.locate(locator).found();
+        Moment found = store.locateByArrival(locator).found();
         return found == null ? 0 : found.revision();
     }
 

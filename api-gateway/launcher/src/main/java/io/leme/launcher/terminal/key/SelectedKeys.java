@@ -46,30 +46,27 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
     /// @return empty if it is compacted, or before the first revision that has a time
     /// @throws TerminalFailure for a time at which a follower was behind its source
     public Optional<Moment> locate(String moment) {
-        return locate(moment, SelectedKeys::witnessed);
+        Optional<Moment> found = find(moment, client.history()::locate);
+        Optional<Moment> copied = found.isEmpty() ? lowerBound(moment) : Optional.empty();
+        if (copied.isPresent()) {
+            throw new TerminalFailure(
+                    "the state at that time is unknown, because the store was behind its source",
+                    "Name a revision; it had copied revision " + copied.get().revision() + ".");
+        }
+        return found;
     }
 
     /// As [#locate], but for such a time returns what the follower had copied.
     public Optional<Moment> lowerBound(String moment) {
-        return locate(moment, location -> Optional.ofNullable(location.lowerBound()));
+        return find(moment, client.history()::locateByArrival);
     }
 
-    private static Optional<Moment> witnessed(Location location) {
-        Moment copied = location.lastCopied();
-        if (copied != null) {
-            throw new TerminalFailure(
-                    "the state at that time is unknown, because the store was behind its source",
-                    "Name a revision; it had copied revision " + copied.revision() + ".");
-        }
-        return Optional.ofNullable(location.found());
-    }
-
-    private Optional<Moment> locate(String moment, Function<Location, Optional<Moment>> choice) {
+    private Optional<Moment> find(String moment, Function<Locator, Location> history) {
         try {
             return switch (moment) {
                 case "now" -> Optional.of(bounds().newest());
                 case "oldest" -> Optional.of(bounds().oldest());
-                default -> choice.apply(client.history().locate(locator(moment)));
+                default -> Optional.ofNullable(history.apply(locator(moment)).found());
             };
         } catch (StoreException failure) {
             if (failure.is(ErrorReason.COMPACTED)) {

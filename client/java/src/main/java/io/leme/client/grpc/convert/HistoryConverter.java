@@ -56,12 +56,20 @@ public final class HistoryConverter {
     }
 
     public static Location location(LocateResponse wire) {
+        return location(wire, /* byArrival= */ false);
+    }
+
+    private static Location location(LocateResponse wire, boolean byArrival) {
+        boolean found = wire.hasFound() && (byArrival || !wire.getUncertain());
         return new Location(
-                wire.hasFound() && !wire.getUncertain() ? moment(wire.getFound()) : null,
-                moment(wire.getOldest()),
-                wire.hasOldestStamped() ? moment(wire.getOldestStamped()) : null,
-                moment(wire.getNewest()),
-                wire.getUncertain() ? moment(wire.getFound()) : null);
+                found ? moment(wire.getFound(), byArrival) : null,
+                moment(wire.getOldest(), byArrival),
+                wire.hasOldestStamped() ? moment(wire.getOldestStamped(), byArrival) : null,
+                moment(wire.getNewest(), byArrival));
+    }
+
+    public static Location arrival(LocateResponse wire) {
+        return location(wire, /* byArrival= */ true);
     }
 
     public static ChangesPage page(ChangesResponse wire) {
@@ -76,14 +84,12 @@ public final class HistoryConverter {
                 wire.getScanned());
     }
 
-    private static Moment moment(io.leme.wire.history.Moment wire) {
-        Instant stored =
-                wire.hasStamp() ? Instant.ofEpochMilli(wire.getStamp().getTimeMillis()) : null;
+    private static Moment moment(io.leme.wire.history.Moment wire, boolean byArrival) {
+        boolean known = wire.hasStamp() && (byArrival || !wire.getStamp().getLate());
         return new Moment(
                 wire.getRevision(),
-                wire.getStamp().getLate() ? null : stored,
-                wire.getStamp().getHistoryBytes(),
-                stored);
+                known ? Instant.ofEpochMilli(wire.getStamp().getTimeMillis()) : null,
+                wire.getStamp().getHistoryBytes());
     }
 
     private static Change change(io.leme.wire.history.Change wire) {
