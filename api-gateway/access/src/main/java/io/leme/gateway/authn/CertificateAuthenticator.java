@@ -33,7 +33,7 @@ public final class CertificateAuthenticator implements Authenticator {
     /// A verified chain.
     ///
     /// @param until time at which it is verified again
-    private record Known(AuthenticationResult verdict, Instant until) {}
+    private record Known(AuthenticationResult verdict, Instant verified, Instant until) {}
 
     /// @param authorities as for [ClientAuthorities]
     public CertificateAuthenticator(
@@ -55,7 +55,7 @@ public final class CertificateAuthenticator implements Authenticator {
         }
         Known cached = known.get(chain);
         Instant now = clock.instant();
-        return cached != null && now.isBefore(cached.until())
+        return cached != null && now.isBefore(cached.until()) && !now.isBefore(cached.verified())
                 ? cached.verdict()
                 : verify(chain, now);
     }
@@ -71,7 +71,7 @@ public final class CertificateAuthenticator implements Authenticator {
             }
             Instant soon = now.plus(CACHE_DURATION);
             Instant end = holder.notAfter();
-            cache.put(chain, new Known(verdict, soon.isBefore(end) ? soon : end));
+            cache.put(chain, new Known(verdict, now, soon.isBefore(end) ? soon : end));
             return verdict;
         } catch (GeneralSecurityException e) {
             return new AuthenticationResult.Refused(

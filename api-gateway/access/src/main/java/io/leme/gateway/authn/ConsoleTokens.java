@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The tokens of the console: those of links, which start one session, and those of sessions, which
@@ -33,6 +34,7 @@ public final class ConsoleTokens {
     private static final int RANDOM_BYTES = 24;
 
     private final InstantSource clock;
+    private final LongSupplier nanoTime;
     private final SecureRandom random;
 
     // Keyed by digests, so that no token stays in memory.
@@ -47,10 +49,13 @@ public final class ConsoleTokens {
         }
     }
 
-    private record Grant(User user, Instant expires) {}
+    /// Ends by either clock, because the time of day can be set back, and the monotonic clock
+    /// stands still while a machine sleeps.
+    private record Grant(User user, Instant expires, long endNanos) {}
 
-    public ConsoleTokens(InstantSource clock, SecureRandom random) {
+    public ConsoleTokens(InstantSource clock, LongSupplier nanoTime, SecureRandom random) {
         this.clock = clock;
+        this.nanoTime = nanoTime;
         this.random = random;
     }
 
@@ -65,7 +70,7 @@ public final class ConsoleTokens {
 
     /// Returns the token of a new link.
     public synchronized String link(User user) {
-        return issue(links, new Grant(user, clock.instant().plus(LINK_LIFETIME)));
+        return issue(links, grant(user, LINK_LIFETIME));
     }
 
     /// The user of a valid link or session. It does not use a link up.
@@ -76,10 +81,10 @@ public final class ConsoleTokens {
 
     /// Uses a link up; empty if it is unknown, used or expired.
     public synchronized Optional<Session> signIn(String linkToken) {
-        Instant expires = clock.instant().plus(SESSION_LIFETIME);
         return valid(links.remove(Digests.sha256Hex(linkToken)))
                 .map(user -> user.with(Map.of(SESSION_KEY, List.of("true"))))
-                .map(user -> new Session(issue(sessions, new Grant(user, expires)), user, expires));
+                .map(user -> grant(user, SESSION_LIFETIME))
+                .map(grant -> new Session(issue(sessions, grant), grant.user(), grant.expires()));
     }
 
     public synchronized void signOut(String sessionToken) {
@@ -104,7 +109,13 @@ public final class ConsoleTokens {
     private Optional<User> valid(@Nullable Grant grant) {
         return Optional.ofNullable(grant)
                 .filter(each -> clock.instant().isBefore(each.expires()))
+                .filter(each -> nanoTime.getAsLong() - each.endNanos() < 0)
                 .map(Grant::user);
+    }
+
+    private Grant grant(User user, Duration lifetime) {
+        return new Grant(
+                user, clock.instant().plus(lifetime), nanoTime.getAsLong() + lifetime.toNanos());
     }
 
     private String issue(SequencedMap<String, Grant> table, Grant grant) {

@@ -42,7 +42,7 @@ final class IssuerKeys {
     private final InstantSource clock;
     private final ReentrantLock fetching = new ReentrantLock();
     private volatile KeySet current;
-    private Instant nextFetch = Instant.MIN;
+    private Instant lastFetch = Instant.MIN;
 
     /// Reads documents of the issuer.
     @FunctionalInterface
@@ -98,9 +98,10 @@ final class IssuerKeys {
     void refresh() {
         fetching.lock();
         try {
-            if (!clock.instant().isBefore(nextFetch)) {
+            // A clock that was set back ends the pause too.
+            if (lastFetch.until(clock.instant()).abs().compareTo(PAUSE) >= 0) {
                 replaceKeys();
-                nextFetch = clock.instant().plus(PAUSE);
+                lastFetch = clock.instant();
             }
         } finally {
             fetching.unlock();

@@ -101,6 +101,19 @@ class CertificateAuthenticatorTest {
                 .isEqualTo(new AuthenticationResult.Absent());
     }
 
+    @Test
+    void aChainIsVerifiedAgainWhenTheClockIsSetBack() throws Exception {
+        var shown = new Credentials(issuer.below(root, "CN=jane").chain(), Optional.empty());
+        Authenticator authenticator = authenticator();
+        assertThat(authenticator.authenticate(shown))
+                .isInstanceOf(AuthenticationResult.Known.class);
+
+        now = Instant.EPOCH.minusSeconds(1);
+
+        assertThat(authenticator.authenticate(shown))
+                .isInstanceOf(AuthenticationResult.Refused.class);
+    }
+
     private void assertRefused(Identity client, String why) {
         assertThat(verdict(client))
                 .isInstanceOfSatisfying(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.meta.User;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,9 @@ class ConsoleTokensTest {
     private static final User ALICE = User.authenticated("alice", "7", List.of("dev"));
 
     private Instant now = Instant.EPOCH;
-    private final ConsoleTokens tokens = new ConsoleTokens(() -> now, new SecureRandom());
+    private long nanos;
+    private final ConsoleTokens tokens =
+            new ConsoleTokens(() -> now, () -> nanos, new SecureRandom());
 
     @Test
     void aLinkStartsOneSessionOfItsUser() {
@@ -58,6 +61,16 @@ class ConsoleTokensTest {
 
         assertThat(tokens.signIn(links.get(0))).isEmpty();
         assertThat(tokens.signIn(links.get(1))).isPresent();
+    }
+
+    @Test
+    void aClockThatIsSetBackProlongsNoSession() {
+        String session = tokens.signIn(tokens.link(ALICE)).orElseThrow().token();
+
+        now = now.minus(Duration.ofDays(730));
+        assertThat(tokens.holder(session)).isPresent();
+        nanos += ConsoleTokens.SESSION_LIFETIME.toNanos();
+        assertThat(tokens.holder(session)).isEmpty();
     }
 
     /// Fails if the token reaches another authenticator.

@@ -233,7 +233,7 @@ class TokenWebhookTest {
         return new WebhookTokenAuthenticator(
                 WebhookKubeconfig.webhook(
                         new WebhookSettings(kubeconfig, "v1", TTL, TTL), Optional.empty()),
-                new ReviewCache(() -> now),
+                new ReviewCache(() -> Instant.EPOCH.until(now).toNanos()),
                 TTL,
                 TokenScope.STANDARD);
     }

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -236,6 +237,18 @@ class OpenIdAuthenticatorTest {
         assertThat(verdict(signed("RS256", payload())))
                 .isInstanceOf(AuthenticationResult.Refused.class);
         assertThat(asked).hasSize(1);
+    }
+
+    @Test
+    void newKeysAreFetchedAfterTheClockIsSetBack() {
+        var keys = new IssuerKeys(SOURCE, this::document, now::get);
+        keys.refresh();
+
+        now.set(NOW.minus(Duration.ofDays(730)));
+        keys.refresh();
+        keys.refresh();
+
+        assertThat(asked).hasSize(4);
     }
 
     private JsonNode document(HttpUrl address) throws IOException {

@@ -30,7 +30,6 @@ import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -179,11 +178,7 @@ public final class NamedFiles {
                     Optional.of(path),
                     file ->
                             new AuthorizationFile(
-                                    file,
-                                    neverAsked,
-                                    Clock.systemUTC(),
-                                    System::nanoTime,
-                                    egress.controlPlane()));
+                                    file, neverAsked, System::nanoTime, egress.controlPlane()));
         }
     }
 

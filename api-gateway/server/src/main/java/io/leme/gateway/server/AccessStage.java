@@ -72,9 +72,7 @@ record AccessStage(
                         api.release().features(),
                         closer,
                         new AuthorizationWiring.WebhookContext(
-                                context.wallClock(),
-                                context.nanoTime(),
-                                context.egress().controlPlane()));
+                                context.nanoTime(), context.egress().controlPlane()));
 
         Authorizer authorizer = authorization.authorizer();
         var simulation = new DeferredSimulation();
@@ -89,7 +87,6 @@ record AccessStage(
                         authorizer,
                         context.metrics(),
                         new SecureRandom(),
-                        context.wallClock(),
                         context.nanoTime());
         var rules = closer.add(new AdmissionRules(inputs, types, services));
         AdmissionWiring.Chains admission =

@@ -63,7 +63,6 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -113,7 +112,6 @@ final class AdmissionWiring {
             Authorizer authorizer,
             AdmissionMetrics metrics,
             RandomGenerator random,
-            InstantSource wallClock,
             LongSupplier nanoTime) {
         /// Reads the configuration file.
         Inputs(
@@ -123,7 +121,6 @@ final class AdmissionWiring {
                 Authorizer authorizer,
                 RequestMetrics metrics,
                 RandomGenerator random,
-                InstantSource wallClock,
                 LongSupplier nanoTime) {
             this(
                     settings,
@@ -133,7 +130,6 @@ final class AdmissionWiring {
                     authorizer,
                     new AdmissionMetrics(metrics),
                     random,
-                    wallClock,
                     nanoTime);
         }
     }
@@ -245,7 +241,7 @@ final class AdmissionWiring {
                 .ifPresent(backend ->
                         addForClients(
                                 BuiltInPlugin.IMAGE_POLICY,
-                                new ImagePolicyWebhook(backend, inputs.wallClock())));
+                                new ImagePolicyWebhook(backend, inputs.nanoTime())));
         addForClients(
                 BuiltInPlugin.POD_SECURITY,
                 new PodSecurityAdmission(

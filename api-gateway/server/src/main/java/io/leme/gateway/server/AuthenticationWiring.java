@@ -129,7 +129,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
             WebhookSettings settings, TokenScope scope, WiringContext context) {
         return new WebhookTokenAuthenticator(
                 WebhookKubeconfig.webhook(settings, context.egress().controlPlane()),
-                new ReviewCache(context.wallClock()),
+                new ReviewCache(context.nanoTime()),
                 settings.acceptedTtl(),
                 scope);
     }

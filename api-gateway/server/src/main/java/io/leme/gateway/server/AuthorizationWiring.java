@@ -21,7 +21,6 @@ import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,8 +38,7 @@ final class AuthorizationWiring {
     private volatile @Nullable BootstrapRoles standardRoles;
 
     /// What webhook authorizers need.
-    record WebhookContext(
-            InstantSource clock, LongSupplier nanoTime, Optional<EgressProxy> egress) {}
+    record WebhookContext(LongSupplier nanoTime, Optional<EgressProxy> egress) {}
 
     /// @param closer receives all that is started
     AuthorizationWiring(
@@ -49,7 +47,6 @@ final class AuthorizationWiring {
             Features features,
             Closer closer,
             WebhookContext webhooks) {
-        InstantSource clock = webhooks.clock();
         this.features = features;
         this.nodes = new NodeAuthorizer(features);
         boolean opensHealth = anonymous == AnonymousAccess.HEALTH_AND_VERSION;
@@ -63,21 +60,18 @@ final class AuthorizationWiring {
         this.chain =
                 switch (settings) {
                     case AuthorizationSettings.ByFlags flags ->
-                            AuthorizerChain.of(flags, watching, clock, webhooks.egress());
+                            AuthorizerChain.of(
+                                    flags, watching, webhooks.nanoTime(), webhooks.egress());
                     case AuthorizationSettings.OfSimulation _ ->
                             AuthorizerChain.of(
                                     AuthorizationSettings.ByFlags.STANDARD,
                                     watching,
-                                    clock,
+                                    webhooks.nanoTime(),
                                     webhooks.egress());
                     case AuthorizationSettings.ByFile(Path path) -> {
                         var file =
                                 new AuthorizationFile(
-                                        path,
-                                        watching,
-                                        clock,
-                                        webhooks.nanoTime(),
-                                        webhooks.egress());
+                                        path, watching, webhooks.nanoTime(), webhooks.egress());
                         closer.add(
                                 PeriodicTask.start(
                                         "authorization-config",

@@ -92,7 +92,7 @@ public final class GatewayServer implements AutoCloseable {
         this.address = port.address();
         this.console =
                 settings.serving().browsers().console()
-                        ? Optional.of(new WebConsole(WALL_CLOCK))
+                        ? Optional.of(new WebConsole(WALL_CLOCK, NANO_TIME))
                         : Optional.empty();
     }
 

@@ -285,7 +285,6 @@ class AdmissionWiringTest extends EngineFixture {
                 authorizer,
                 new RequestMetrics(() -> 0),
                 new Random(7),
-                InstantSource.system(),
                 () -> 0);
     }
 

@@ -16,7 +16,6 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.release.Features;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,8 +94,7 @@ class AuthorizationWiringTest extends EngineFixture {
                 anonymous,
                 Features.STANDARD,
                 closer,
-                new AuthorizationWiring.WebhookContext(
-                        InstantSource.system(), () -> 0, Optional.empty()));
+                new AuthorizationWiring.WebhookContext(() -> 0, Optional.empty()));
     }
 
     private Authorizer start(AnonymousAccess anonymous) throws InterruptedException {

@@ -70,7 +70,6 @@ abstract class ConfiguredAdmissionFixture extends AdmissionFixture {
                         PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
                         metrics,
                         new Random(7),
-                        InstantSource.system(),
                         () -> 0);
         var rules = closer.add(new AdmissionRules(inputs, types, new NoServices()));
         var quotas =

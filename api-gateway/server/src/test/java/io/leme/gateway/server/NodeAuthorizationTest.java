@@ -15,7 +15,6 @@ import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -91,8 +90,7 @@ class NodeAuthorizationTest extends EngineFixture {
                         AnonymousAccess.BY_ROLES,
                         Features.STANDARD,
                         closer,
-                        new AuthorizationWiring.WebhookContext(
-                                InstantSource.system(), () -> 0, Optional.empty()));
+                        new AuthorizationWiring.WebhookContext(() -> 0, Optional.empty()));
         wiring.follow(catalog);
         assertThat(wiring.followNodes(catalog)).isEmpty();
 
@@ -123,8 +121,7 @@ class NodeAuthorizationTest extends EngineFixture {
                         AnonymousAccess.BY_ROLES,
                         Features.STANDARD,
                         closer,
-                        new AuthorizationWiring.WebhookContext(
-                                InstantSource.system(), () -> 0, Optional.empty()));
+                        new AuthorizationWiring.WebhookContext(() -> 0, Optional.empty()));
         wiring.follow(catalog);
         wiring.startRoles(Set.of(), catalog).awaitDone();
         return wiring.authorizer();

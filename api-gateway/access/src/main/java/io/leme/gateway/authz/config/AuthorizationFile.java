@@ -21,7 +21,6 @@ import io.leme.machinery.meta.format.NameRules;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -38,7 +37,7 @@ public final class AuthorizationFile implements Authorizer {
     private static final Duration UNAUTHORIZED_TTL = Duration.ofSeconds(30);
 
     private final AuthorizerChain.Watching watching;
-    private final InstantSource clock;
+    private final LongSupplier nanoTime;
     private final Optional<EgressProxy> egress;
     private final AccessExpressions language;
     private final ReloadedFile<AuthorizerChain> current;
@@ -67,13 +66,12 @@ public final class AuthorizationFile implements Authorizer {
     public AuthorizationFile(
             Path file,
             AuthorizerChain.Watching watching,
-            InstantSource clock,
             LongSupplier nanoTime,
             Optional<EgressProxy> egress) {
         this.egress = egress;
         this.language = AccessExpressions.ofAccessReview(nanoTime);
         this.watching = watching;
-        this.clock = clock;
+        this.nanoTime = nanoTime;
         this.current = new ReloadedFile<>(before -> read(ConfigField.read(file), before), file);
     }
 
@@ -159,7 +157,7 @@ public final class AuthorizationFile implements Authorizer {
                 new WebhookAuthorizer(
                         new ReviewWebhook(
                                 WebhookKubeconfig.read(kubeconfig, egress), version, timeout),
-                        new ReviewCache(clock),
+                        new ReviewCache(nanoTime),
                         authorized,
                         unauthorized,
                         conditions,

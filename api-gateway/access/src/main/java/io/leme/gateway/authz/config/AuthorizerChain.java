@@ -14,12 +14,12 @@ import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.webhook.ReviewCache;
 import io.leme.machinery.meta.User;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// The configured authorizers, combined with the built-in ones.
 ///
@@ -36,7 +36,7 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
     public static AuthorizerChain of(
             AuthorizationSettings.ByFlags flags,
             Watching watching,
-            InstantSource clock,
+            LongSupplier nanoTime,
             Optional<EgressProxy> egress) {
         List<String> names =
                 flags.modes().stream()
@@ -48,7 +48,7 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
         return of(
                 flags.modes(),
                 names,
-                flags.webhook().map(each -> webhook(each, clock, egress)).stream().toList(),
+                flags.webhook().map(each -> webhook(each, nanoTime, egress)).stream().toList(),
                 watching);
     }
 
@@ -81,10 +81,10 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
     }
 
     private static Authorizer webhook(
-            WebhookSettings settings, InstantSource clock, Optional<EgressProxy> egress) {
+            WebhookSettings settings, LongSupplier nanoTime, Optional<EgressProxy> egress) {
         return new WebhookAuthorizer(
                 WebhookKubeconfig.webhook(settings, egress),
-                new ReviewCache(clock),
+                new ReviewCache(nanoTime),
                 settings.acceptedTtl(),
                 settings.refusedTtl(),
                 List.of(),

@@ -225,8 +225,7 @@ class AuthorizationFileTest {
         return new AuthorizationFile(
                 server.write("authz.yaml", text.replace("$FILE", server.kubeconfig("").toString())),
                 new AuthorizerChain.Watching(roles, roles),
-                () -> now,
-                () -> 0,
+                () -> Instant.EPOCH.until(now).toNanos(),
                 Optional.empty());
     }
 }

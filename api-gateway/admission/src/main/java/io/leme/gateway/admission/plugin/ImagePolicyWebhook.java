@@ -11,10 +11,10 @@ import io.leme.gateway.webhook.ReviewWebhook;
 import io.leme.gateway.webhook.WebhookCallException;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,9 +31,9 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
     public record Backend(
             ReviewWebhook webhook, Duration allowedTtl, Duration deniedTtl, boolean failsOpen) {}
 
-    public ImagePolicyWebhook(Backend backend, InstantSource clock) {
+    public ImagePolicyWebhook(Backend backend, LongSupplier nanoTime) {
         this.backend = backend;
-        this.answers = new ReviewCache(clock);
+        this.answers = new ReviewCache(nanoTime);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /// The console of a store without a gateway, in front of a read-only API. Other users of the
@@ -32,8 +33,9 @@ public final class LocalConsole implements Handler {
     private final Function<Request, JsonNode> api;
 
     /// @param api answers a GET, or throws an [ApiException]
-    public LocalConsole(InstantSource clock, Function<Request, JsonNode> api) {
-        this.console = new WebConsole(clock, new ConsoleFiles("store"));
+    public LocalConsole(
+            InstantSource clock, LongSupplier nanoTime, Function<Request, JsonNode> api) {
+        this.console = new WebConsole(clock, nanoTime, new ConsoleFiles("store"));
         this.sessions = console.authenticator(_ -> AuthenticationResult.INVALID_TOKEN);
         this.api = api;
     }

@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,13 +38,13 @@ public final class WebConsole {
     private final ConsoleTokens tokens;
     private final Handler files;
 
-    public WebConsole(InstantSource clock) {
-        this(clock, new ConsoleFiles("gateway"));
+    public WebConsole(InstantSource clock, LongSupplier nanoTime) {
+        this(clock, nanoTime, new ConsoleFiles("gateway"));
     }
 
-    WebConsole(InstantSource clock, ConsoleFiles files) {
+    WebConsole(InstantSource clock, LongSupplier nanoTime, ConsoleFiles files) {
         this.files = files;
-        this.tokens = new ConsoleTokens(clock, new SecureRandom());
+        this.tokens = new ConsoleTokens(clock, nanoTime, new SecureRandom());
     }
 
     /// A new link for a user, without scheme and host. Its token is in the fragment, which browsers

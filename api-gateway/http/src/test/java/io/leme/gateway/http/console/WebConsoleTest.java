@@ -50,7 +50,7 @@ class WebConsoleTest {
                     }
                     return Reply.text(Reply.OK, "");
                 };
-        return new WebConsole(InstantSource.system())
+        return new WebConsole(InstantSource.system(), System::nanoTime)
                 .beside(routes).handle(exchange).fields().stream()
                         .filter(field -> field.name().equals("content-security-policy"))
                         .map(HttpField::value)

@@ -35,7 +35,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
-import java.util.concurrent.TimeUnit;
 
 /// Runs the server, and routes the requests of the page.
 public final class StoreConsole {
@@ -79,8 +78,8 @@ public final class StoreConsole {
 
     private void serve(int port, Terminal terminal) throws IOException, InterruptedException {
         recent.add(reading());
-        var console = new LocalConsole(clock, this::answer);
-        var memory = MemoryBudget.ofHeap(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
+        var console = new LocalConsole(clock, terminal::nanoTime, this::answer);
+        var memory = MemoryBudget.ofHeap(terminal::nanoTime);
         try (var server = new LocalPageServer(port, console, memory)) {
             terminal.out().line(server.origin() + console.link(user));
             terminal.note("The link signs in once. Stop with Ctrl-C.");

@@ -50,4 +50,8 @@ public record Terminal(
         err.line(Printable.of(text));
         err.flush();
     }
+
+    public long nanoTime() {
+        return System.nanoTime();
+    }
 }
