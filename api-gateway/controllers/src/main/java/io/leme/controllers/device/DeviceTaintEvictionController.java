@@ -3,6 +3,7 @@ package io.leme.controllers.device;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.informer.Change;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Deletes the pods of a claim when one of its devices has a taint with the effect `NoExecute` that
 /// the claim does not tolerate, or no longer. A toleration counts from the first sight of the
-/// taint, because another machine's clock wrote `timeAdded`.
+/// taint, because another machine's clock wrote `timeAdded`. A taint that is dated ahead waits for
+/// its time, as in Kubernetes.
 ///
 /// Threads: any.
 public final class DeviceTaintEvictionController extends ObjectController {
@@ -91,12 +93,20 @@ public final class DeviceTaintEvictionController extends ObjectController {
                 DeviceClaims.of(pod).stream()
                         .flatMap(key -> claims.get(key).stream())
                         .filter(claim -> DeviceClaims.isReservedFor(claim, pod))
+                        .filter(claim -> claim.isControlledBy(pod) || isNamedBy(pod, claim))
                         .flatMap(DeviceTaintEvictionController::results)
                         .flatMap(result -> evictionTimes(pod, result))
                         .min(Comparator.naturalOrder());
         if (due.isPresent() && controller.dueOrRequeue(pod.key(), due.get())) {
             evict(pod);
         }
+    }
+
+    private static boolean isNamedBy(KubeObject pod, KubeObject claim) {
+        return pod.spec()
+                .path("resourceClaims")
+                .valueStream()
+                .anyMatch(entry -> entry.path("resourceClaimName").asText().equals(claim.name()));
     }
 
     private static Stream<JsonNode> results(KubeObject claim) {
@@ -131,7 +141,12 @@ public final class DeviceTaintEvictionController extends ObjectController {
                         .min()
                         .orElse(0);
         MonotonicTime seen = controller.since(pod.key(), List.of(pod.uid(), taint));
-        return Optional.of(seen.plus(Duration.ofSeconds(Math.clamp(seconds, 0, MAX_SECONDS))));
+        MonotonicTime start =
+                ApiFields.time(taint.json().path("timeAdded"))
+                        .map(added -> context.monotonic().plus(context.now().until(added)))
+                        .filter(seen::isBefore)
+                        .orElse(seen);
+        return Optional.of(start.plus(Duration.ofSeconds(Math.clamp(seconds, 0, MAX_SECONDS))));
     }
 
     private void evict(KubeObject pod) {

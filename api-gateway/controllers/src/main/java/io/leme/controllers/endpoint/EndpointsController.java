@@ -65,6 +65,13 @@ public final class EndpointsController {
         context.listen(endpoints, change -> queue.enqueue(change.object().key()));
     }
 
+    /// Endpoints keep this controller's label when a user takes them over, but then list no pods.
+    private static boolean isDerived(KubeObject endpoints) {
+        return MANAGER.equals(endpoints.label(MANAGED_BY))
+                && endpoints.tree().path("subsets").findParents("ip").stream()
+                        .allMatch(address -> address.has("targetRef"));
+    }
+
     private void sync(NamespacedName key) {
         Optional<KubeObject> service = services.get(key);
         if (service.isPresent()) {
@@ -74,7 +81,9 @@ public final class EndpointsController {
         boolean deleted = deletedServices.contains(key);
         endpoints
                 .get(key)
-                .filter(left -> deleted || MANAGER.equals(left.label(MANAGED_BY)))
+                .filter(left -> deleted || isDerived(left))
+                // The informer may not show yet that both were created again.
+                .filter(_ -> client.find(ApiKind.SERVICE, key).isEmpty())
                 .ifPresent(client::delete);
         if (deleted) {
             deletedServices.remove(key);

@@ -31,6 +31,7 @@ public final class PodRanges {
             new ObjectIndex(node -> hasRange(node.spec()) ? List.of() : List.of(""));
 
     private final ControllerContext context;
+    private final ApiClient client;
     private final Informer nodes;
     private final Ipv4Range cluster;
     private final Reservations reservations;
@@ -38,6 +39,7 @@ public final class PodRanges {
 
     private PodRanges(ControllerContext context, Ipv4Range cluster) {
         this.context = context;
+        this.client = context.clientOf("node-controller");
         this.nodes = context.informer(ApiKind.NODE);
         this.cluster = cluster;
         this.reservations =
@@ -110,7 +112,6 @@ public final class PodRanges {
             reservations.release(key);
             return;
         }
-        ApiClient client = context.clientOf("node-controller");
         KubeObject written = client.update(waiting.get(), this::addTo);
         if (!hasRange(written.spec())) {
             context.events(client, "cidrAllocator")

@@ -31,7 +31,7 @@ public final class NodeLifecycleController extends ObjectController {
     private final Pace pace;
     private final Zones zones = new Zones();
     private final HeartbeatMonitor heartbeats;
-    private final Instant started;
+    private final MonotonicTime started;
 
     /// When a node that is not ready gets its `NoExecute` taint.
     public enum Pace {
@@ -46,7 +46,7 @@ public final class NodeLifecycleController extends ObjectController {
         this.heartbeats =
                 new HeartbeatMonitor(
                         context, node -> controller.enqueue(new NamespacedName("", node)));
-        this.started = context.now().truncatedTo(ChronoUnit.SECONDS);
+        this.started = context.monotonic();
     }
 
     public static void register(ControllerContext context) {
@@ -79,9 +79,14 @@ public final class NodeLifecycleController extends ObjectController {
         controller.enqueue(node.key());
         if (change instanceof Change.Deleted) {
             report(node, "RemovingNode", "Removing Node " + node.name() + " from Controller");
-        } else if (change instanceof Change.Added && !node.created().isBefore(started)) {
+        } else if (change instanceof Change.Added && isNew(node)) {
             report(node, "RegisteredNode", "Registered Node " + node.name() + " in Controller");
         }
+    }
+
+    private boolean isNew(KubeObject node) {
+        Instant start = context.now().minus(started.until(context.monotonic()));
+        return !node.created().isBefore(start.truncatedTo(ChronoUnit.SECONDS));
     }
 
     private void report(KubeObject node, String reason, String what) {

@@ -20,6 +20,7 @@ final class Zones {
     private static final int MAX_SMALL_ZONE_NODES = 50;
 
     private final Map<ZoneName, Zone> zones = new HashMap<>();
+    private final Map<String, KubeObject> counted = new HashMap<>();
     private final Tally cluster = new Tally();
     private MonotonicTime outageEnd = MonotonicTime.LONG_AGO;
 
@@ -83,14 +84,20 @@ final class Zones {
             outageEnd = now;
         }
         for (KubeObject state : change.states()) {
-            Zone zone = zoneOf(state);
-            if (zone.interval().isEmpty()) {
+            Zone zone = zones.get(ZoneName.of(state));
+            if (zone != null && zone.interval().isEmpty()) {
                 zone.lastTurn = now;
                 zone.lastNode = "";
             }
         }
-        count(change.object(), change instanceof Change.Deleted ? -1 : 1);
-        if (change instanceof Change.Updated(KubeObject before, _)) {
+        KubeObject node = change.object();
+        // A deletion may report a state that was never counted.
+        KubeObject before = counted.remove(node.name());
+        if (!(change instanceof Change.Deleted)) {
+            counted.put(node.name(), node);
+            count(node, 1);
+        }
+        if (before != null) {
             count(before, -1);
         }
     }

@@ -8,9 +8,11 @@ import static io.leme.machinery.apiclient.ApiKind.SERVICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
@@ -257,6 +259,33 @@ class EndpointControllersTest extends ClusterFixture {
         service("ports: [{port: 5432}]");
 
         assertThat(writes).isEmpty();
+    }
+
+    @Test
+    void editedEndpointsThatAreRestoredBeforeTheirServiceStay() {
+        create(
+                ENDPOINTS,
+                HAND_WRITTEN.replace(
+                        "a: b", "endpoints.kubernetes.io/managed-by: endpoint-controller"));
+
+        assertThat(find(ENDPOINTS, "web")).isPresent();
+    }
+
+    @Test
+    void endpointsStayIfTheServerHasTheirServiceAgain() {
+        create(ENDPOINTS, HAND_WRITTEN);
+        ObjectNode again =
+                SERVICE.newObject("default", "web")
+                        .set("spec", service("ports: [{port: 5432}]").spec());
+        intercept(request -> {
+            if (request instanceof ApiRequest.Get && request.kind().equals(SERVICE)) {
+                admin.createIfAbsent(SERVICE, again);
+            }
+        });
+
+        delete(SERVICE, "web");
+
+        assertThat(find(ENDPOINTS, "web")).isPresent();
     }
 
     private KubeObject service(String spec) {

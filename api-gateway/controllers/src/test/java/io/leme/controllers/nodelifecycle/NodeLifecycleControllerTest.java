@@ -216,6 +216,15 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
         assertThat(taints("a")).isEmpty();
     }
 
+    @Test
+    void aNodeThatJoinsAfterTheClockWasSetBackIsReported() {
+        stepTimeOfDay(Duration.ofDays(-730));
+
+        createNode("late");
+
+        assertThat(events("late")).singleElement().asString().startsWith("RegisteredNode");
+    }
+
     private void restartForRealNodes() {
         context.close();
         run(NodeLifecycleController::register);

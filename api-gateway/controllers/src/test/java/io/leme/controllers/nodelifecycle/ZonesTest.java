@@ -2,12 +2,15 @@ package io.leme.controllers.nodelifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.controllers.informer.Change;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.placement.Taint;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -63,6 +66,19 @@ class ZonesTest extends NodeLifecycleFixture {
         assertThat(evicting()).isZero();
         advanceSeconds(1);
         assertThat(evicting()).isOne();
+    }
+
+    @Test
+    void aDeletedNodeLeavesTheCountThatItWasIn() {
+        var zones = new Zones();
+        createNode("a");
+        zones.update(new Change.Added(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
+        post("a", "Ready", "Unknown");
+
+        zones.update(new Change.Deleted(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
+        zones.update(new Change.Added(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
+
+        assertThat(zones.isOutage()).isTrue();
     }
 
     private void start(String nodes) {

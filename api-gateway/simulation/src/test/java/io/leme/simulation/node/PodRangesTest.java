@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.ipam.PodRanges;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.simulation.config.NetworkSettings;
@@ -109,5 +110,25 @@ class PodRangesTest extends ClusterFixture {
         assertThat(rangeOf("node-1")).isEqualTo("198.18.0.0/24");
         assertThat(addressOf("old")).isEqualTo("198.18.0.2");
         assertThat(addressOf("new")).isEqualTo("198.18.0.3");
+    }
+
+    @Test
+    void anUnreadableNodeKeepsItsRange() {
+        create(ApiKind.NODE, "{metadata: {name: old}, spec: {podCIDR: 10.244.0.0/24}}");
+        Runnable repair = damage(ApiKind.NODE, "old");
+        run(context -> PodRanges.register(context, IpNetwork.parse("10.244.0.0/23")));
+
+        create(ApiKind.NODE, "metadata: {name: new}");
+        advanceSeconds(10);
+        assertThat(rangeOf("new")).isEmpty();
+
+        repair.run();
+        advanceSeconds(60);
+        assertThat(rangeOf("new")).isEqualTo("10.244.1.0/24");
+
+        damage(ApiKind.NODE, "old");
+        create(ApiKind.NODE, "metadata: {name: third}");
+        advanceSeconds(10);
+        assertThat(rangeOf("third")).isEmpty();
     }
 }

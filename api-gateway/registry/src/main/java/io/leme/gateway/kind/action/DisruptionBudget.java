@@ -2,7 +2,6 @@ package io.leme.gateway.kind.action;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.LabelSelectorText;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.ObjectMeta;
@@ -32,8 +31,7 @@ record DisruptionBudget(ObjectNode tree) {
 
     boolean selects(ObjectMeta pod) {
         JsonNode selector = tree.at("/spec/selector");
-        return selector.isObject()
-                && LabelSelector.parse(LabelSelectorText.of(selector)).matches(pod::label);
+        return selector.isObject() && LabelSelector.ofObject(selector).matches(pod::label);
     }
 
     /// Whether the eviction of a pod counts as a disruption. That of a pod that is not ready does
