@@ -70,6 +70,10 @@ public final class ControllerManager implements AutoCloseable {
         return WorkerInstaller.withInstalledNetwork(root, settings);
     }
 
+    public Optional<String> installedRepository() {
+        return WorkerInstaller.installedRepository(root);
+    }
+
     /// Lists the simulated state, such as nodes or volumes, that prevents [#startForWorkers].
     public List<String> simulatedState() {
         return WorkerInstaller.simulatedState(root);
@@ -86,7 +90,8 @@ public final class ControllerManager implements AutoCloseable {
             Set<BuiltInController> enabled,
             LongSupplier nanoTime)
             throws InterruptedException {
-        CompletableFuture<?> token = WorkerInstaller.registerToken(root, machine.id(), join);
+        CompletableFuture<?> token =
+                WorkerInstaller.registerToken(root, machine.id(), join, settings.tokenTtl());
         var installed = new CompletableFuture<Boolean>();
         var elector =
                 new LeaderElector(
@@ -114,6 +119,7 @@ public final class ControllerManager implements AutoCloseable {
         Standby.register(
                 term,
                 "kube-controller-manager",
+                Standby.FirstRenewal.START,
                 context -> {
                     context.limitWrites(WriteRate.OF_CONTROLLER);
                     ControllerSet.standard(settings.disableForceDetachOnTimeout())
@@ -123,6 +129,7 @@ public final class ControllerManager implements AutoCloseable {
             Standby.register(
                     term,
                     "kube-scheduler",
+                    Standby.FirstRenewal.START,
                     context -> {
                         context.limitWrites(WriteRate.OF_SCHEDULER);
                         Scheduler.register(context);

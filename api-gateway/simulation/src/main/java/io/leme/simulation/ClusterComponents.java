@@ -74,9 +74,11 @@ public final class ClusterComponents implements AutoCloseable {
         Standby.register(
                 root,
                 "kube-controller-manager",
+                Standby.FirstRenewal.AS_WRITTEN,
                 context -> addControllers(context, settings, enabled));
         if (enabled.contains(BuiltInController.SCHEDULER)) {
-            Standby.register(root, "kube-scheduler", Scheduler::register);
+            Standby.register(
+                    root, "kube-scheduler", Standby.FirstRenewal.AS_WRITTEN, Scheduler::register);
         }
         SimulatedNodes.register(nodes, settings);
         SimulatedProvisioner.register(nodes);

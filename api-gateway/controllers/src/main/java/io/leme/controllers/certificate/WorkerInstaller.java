@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.config.JoinCredentials;
 import io.leme.controllers.config.WorkerSettings;
+import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
@@ -18,17 +19,21 @@ import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.RouteErrors;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -101,13 +106,31 @@ public final class WorkerInstaller {
         return CompletableFuture.allOf(published, once(context, "add-ons", self::syncAddOns));
     }
 
-    /// Replaces the token that this machine has printed before.
+    /// Replaces the token that this machine has printed before. If the clock was set back, the new
+    /// one is deleted after `ttl`, unless an administrator has edited it.
     ///
     /// @return completes when the token is written
     public static CompletableFuture<?> registerToken(
-            ControllerContext context, String machineId, JoinCredentials join) {
+            ControllerContext context, String machineId, JoinCredentials join, Duration ttl) {
         ApiClient client = context.administrator(KubeadmObjects.INSTALLER);
-        return once(context, "join-token", () -> replaceToken(client, machineId, join));
+        var version = new AtomicLong();
+        Controller expiry =
+                context.controller(
+                        "join-token-expiry",
+                        1,
+                        key ->
+                                client.find(ApiKind.SECRET, key)
+                                        .filter(token -> token.resourceVersion() == version.get())
+                                        .filter(_ -> context.wallTime().isBefore(join.expiry()))
+                                        .ifPresent(client::delete));
+        return once(
+                context,
+                "join-token",
+                () -> {
+                    KubeObject token = replaceToken(client, machineId, join);
+                    version.set(token.resourceVersion());
+                    expiry.enqueueAfterWallTime(token.key(), ttl);
+                });
     }
 
     private static CompletableFuture<?> once(
@@ -149,10 +172,27 @@ public final class WorkerInstaller {
     public static WorkerSettings withInstalledNetwork(
             ControllerContext context, WorkerSettings settings) {
         ApiClient client = context.administrator(KubeadmObjects.INSTALLER);
-        return client.find(ApiKind.CONFIG_MAP, MARKER)
-                .flatMap(_ -> client.find(ApiKind.CONFIG_MAP, system("kubeadm-config")))
-                .map(config -> settings.withClusterCidr(podSubnet(config)))
-                .orElse(settings);
+        try {
+            return client.find(ApiKind.CONFIG_MAP, MARKER)
+                    .flatMap(_ -> client.find(ApiKind.CONFIG_MAP, system("kubeadm-config")))
+                    .map(config -> settings.withClusterCidr(podSubnet(config)))
+                    .orElse(settings);
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.INTERNAL_ERROR);
+            LOG.warn("Nodes get no pod range without --cluster-cidr: {}", failure.getMessage());
+            return settings.withClusterCidr(Optional.empty());
+        }
+    }
+
+    /// The image repository of the last start, if one of the add-ons is left to tell.
+    public static Optional<String> installedRepository(ControllerContext context) {
+        ApiClient client = context.administrator(KubeadmObjects.INSTALLER);
+        return Stream.of(ApiKind.DAEMON_SET, ApiKind.DEPLOYMENT)
+                .flatMap(kind ->
+                        client.listReadable(kind, SYSTEM, LabelSelector.EVERYTHING).stream())
+                .flatMap(addOn -> addOn.annotation(INSTALLED).stream())
+                .map(image -> image.replaceFirst("/(coredns/coredns:)?[^/]*$", ""))
+                .findFirst();
     }
 
     /// Empty for a text that can't be used, because a node keeps a wrong range for good.
@@ -180,14 +220,15 @@ public final class WorkerInstaller {
     }
 
     /// A token that names no machine is from a release whose clusters had only one.
-    private static void replaceToken(ApiClient client, String machineId, JoinCredentials join) {
+    private static KubeObject replaceToken(
+            ApiClient client, String machineId, JoinCredentials join) {
         ObjectNode secret = BootstrapToken.newSecret(join);
         ObjectNode labels = secret.withObject("/metadata/labels").put(TOKEN_LABEL, "true");
         annotations(secret).put(PRINTED_BY, machineId);
         client.listReadable(ApiKind.SECRET, SYSTEM, LabelSelector.ofLabels(labels)).stream()
                 .filter(old -> old.annotation(PRINTED_BY).orElse(machineId).equals(machineId))
                 .forEach(client::delete);
-        client.create(ApiKind.SECRET, secret);
+        return client.create(ApiKind.SECRET, secret);
     }
 
     private void publishClusterInfo(List<X509Certificate> authorities) {

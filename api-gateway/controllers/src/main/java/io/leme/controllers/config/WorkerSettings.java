@@ -34,6 +34,11 @@ public record WorkerSettings(
                 address, endpoint, network, imageRepository, tokenTtl, disableForceDetachOnTimeout);
     }
 
+    public WorkerSettings withImageRepository(String repository) {
+        return new WorkerSettings(
+                address, endpoint, clusterCidr, repository, tokenTtl, disableForceDetachOnTimeout);
+    }
+
     /// The `HOST:PORT` that nodes connect to.
     public String nodeEndpoint(int gatewayPort) {
         return endpoint.map(each -> each.host + ":" + each.port.orElse(gatewayPort))

@@ -20,10 +20,11 @@ import org.slf4j.LoggerFactory;
 /// Kubernetes. It never takes that lease itself, because the counterpart would then wait for ever.
 ///
 /// As in client-go, a lease expires by this machine's monotonic clock, counted from its last change
-/// that was seen. A lease that exists at the start expires at the latest when its own times say so.
+/// that was seen.
 public final class Standby {
     private static final Logger LOG = LoggerFactory.getLogger(Standby.class);
     private final NamespacedName leaseName;
+    private final FirstRenewal firstRenewal;
     private final Consumer<ControllerContext> component;
     private final Informer leases;
     private final Controller controller;
@@ -33,10 +34,23 @@ public final class Standby {
     private long seenVersion;
     private MonotonicTime renewed = MonotonicTime.LONG_AGO;
 
-    private Standby(ControllerContext context, String name, Consumer<ControllerContext> component) {
+    /// What counts as the last renewal of a lease that exists at the start.
+    public enum FirstRenewal {
+        /// The start, because either machine's time of day may be wrong.
+        START,
+        /// Its `renewTime`, so that a simulation does not wait for a holder that is long gone.
+        AS_WRITTEN
+    }
+
+    private Standby(
+            ControllerContext context,
+            String name,
+            FirstRenewal firstRenewal,
+            Consumer<ControllerContext> component) {
 
         this.context = context;
         this.leaseName = new NamespacedName("kube-system", name);
+        this.firstRenewal = firstRenewal;
         this.component = component;
         this.leases = context.informer(ApiKind.LEASE);
         this.controller = context.controller(name + "-standby", 1, _ -> sync());
@@ -46,9 +60,12 @@ public final class Standby {
     /// @param name of the component and of its lease in `kube-system`
     /// @param component builds the component each time that it takes over
     public static void register(
-            ControllerContext context, String name, Consumer<ControllerContext> component) {
+            ControllerContext context,
+            String name,
+            FirstRenewal firstRenewal,
+            Consumer<ControllerContext> component) {
 
-        var standby = new Standby(context, name, component);
+        var standby = new Standby(context, name, firstRenewal, component);
         standby.controller.watch(
                 standby.leases, change -> change.object().key().equals(standby.leaseName));
         context.onStop(standby::stop);
@@ -82,7 +99,8 @@ public final class Standby {
             renewed =
                     ApiFields.time(lease.spec().path("renewTime"))
                             .map(written -> written.until(context.wallTime()))
-                            .filter(age -> first && age.isPositive())
+                            .filter(_ -> first && firstRenewal == FirstRenewal.AS_WRITTEN)
+                            .filter(Duration::isPositive)
                             .map(now::minus)
                             .orElse(now);
         }

@@ -183,6 +183,33 @@ class JoinObjectsTest extends ClusterFixture {
         assertThat(mapsWith(Base64Text.encode(both))).containsExactly("cluster-info");
     }
 
+    @Test
+    void aClockThatIsSetBackDoesNotProlongThePrintedToken() {
+        lead("192.0.2.1", Optional.empty());
+
+        stepTimeOfDay(Duration.ofDays(-730));
+
+        assertThat(names(ApiKind.SECRET)).hasSize(1);
+        advance(Duration.ofHours(1));
+        assertThat(names(ApiKind.SECRET)).isEmpty();
+    }
+
+    @Test
+    void anUnreadableConfigurationGivesNoNetworkAndStopsNoStart() {
+        ControllerContext context = lead("192.0.2.1", Optional.empty());
+        damage(ApiKind.CONFIG_MAP, "kube-system/kubeadm-config");
+        var given =
+                new WorkerSettings(
+                        "",
+                        Optional.empty(),
+                        IpNetwork.parse("10.244.0.0/16"),
+                        "",
+                        Duration.ZERO,
+                        false);
+
+        assertThat(WorkerInstaller.withInstalledNetwork(context, given).clusterCidr()).isEmpty();
+    }
+
     private List<String> mapsWith(String text) {
         return list(ApiKind.CONFIG_MAP).stream()
                 .filter(map -> map.tree().path("data").toString().contains(text))
@@ -212,7 +239,7 @@ class JoinObjectsTest extends ClusterFixture {
                         START.plus(settings.tokenTtl()),
                         new SecureRandom());
         return run(context -> {
-            var _ = WorkerInstaller.registerToken(context, address, join);
+            var _ = WorkerInstaller.registerToken(context, address, join, settings.tokenTtl());
             var _ = WorkerInstaller.register(context, settings, authorities, join);
         });
     }

@@ -53,9 +53,12 @@ class StandbyTest extends ClusterFixture {
     }
 
     @Test
-    void aLeaseThatExpiredBeforeTheStartIsNotWaitedFor() {
+    void aSimulationDoesNotWaitForALeaseThatExpiredBeforeItsStart() {
         createLease(clock.instant().minusSeconds(3600));
-        standBy();
+
+        run(context ->
+                Standby.register(
+                        context, "kube-scheduler", Standby.FirstRenewal.AS_WRITTEN, terms::add));
 
         assertThat(isWorking()).isTrue();
     }
@@ -85,8 +88,23 @@ class StandbyTest extends ClusterFixture {
         assertThat(terms).singleElement().matches(ControllerContext::isStopped);
     }
 
+    @Test
+    void aStartWithAClockThatIsAheadWaitsForAWholeLease() {
+        createLease(clock.instant());
+        stepTimeOfDay(Duration.ofDays(730));
+
+        standBy();
+
+        advanceSeconds(14);
+        assertThat(terms).isEmpty();
+        advanceSeconds(1);
+        assertThat(isWorking()).isTrue();
+    }
+
     private ControllerContext standBy() {
-        return run(context -> Standby.register(context, "kube-scheduler", terms::add));
+        return run(context ->
+                Standby.register(
+                        context, "kube-scheduler", Standby.FirstRenewal.START, terms::add));
     }
 
     private boolean isWorking() {

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /// of the generated keys, because the store trusts that one: a kubelet could read every secret at
 /// the store's port.
 record SignerKeys(PkiDirectory keys) {
-    private static final String FOLDER = "signer";
+    static final String FOLDER = "signer";
 
     /// Creates the CA if it is missing.
     ///

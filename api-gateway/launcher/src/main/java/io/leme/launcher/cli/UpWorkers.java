@@ -40,10 +40,7 @@ final class UpWorkers {
                     "kubelets would remove all pods. Put it back, or run 'leme snapshot restore"
                             + " --up-data-dir'");
         }
-        Path tokenKey = data.keys().resolve("service-accounts.key");
-        if (!Files.exists(tokenKey)) {
-            throw lost(data, tokenKey.toString(), "all pods would be locked out. Put it back");
-        }
+        requireKeys(data);
         if (new MachineFiles(data)
                         .flags()
                         .filter(flags -> flags.isOn("--encrypt-secrets"))
@@ -53,16 +50,53 @@ final class UpWorkers {
         }
     }
 
+    /// A CA with neither of its files is no loss, because that is how a new one is asked for.
+    private static void requireKeys(UpDataDirectory data) {
+        for (String name : List.of("service-accounts.key", "service-accounts.crt")) {
+            Path file = data.keys().resolve(name);
+            if (file.toFile().length() == 0) {
+                throw lost(data, file.toString(), "all pods would be locked out. Put it back");
+            }
+        }
+        for (Path folder : List.of(data.keys(), data.keys().resolve(SignerKeys.FOLDER))) {
+            Path file = folder.resolve("ca.crt");
+            if (!Files.exists(folder)
+                    || (!Files.exists(file) && Files.exists(folder.resolve("ca.key")))) {
+                throw lost(data, file.toString(), "all nodes would be locked out. Put it back");
+            }
+        }
+    }
+
     private static StartupException lost(UpDataDirectory data, String what, String advice) {
         return new StartupException(
-                "%s has served real nodes, but %s is missing, so %s. To start without it, delete %s"
+                ("%s has served real nodes, but %s is missing, so %s. To start without it,"
+                                + " delete %s and give all flags again")
                         .formatted(data.root(), what, advice, data.workersMarker()));
+    }
+
+    /// Saves the flags. Release 0.4 saved none, so the add-ons say what it was started with.
+    private static WorkerSettings remember(UpSettings settings, WorkerCluster cluster)
+            throws IOException {
+        var files = new MachineFiles(settings.data());
+        SavedFlags flags = settings.machine().flags();
+        WorkerSettings workers = settings.workers().orElseThrow();
+        if (files.flags().isEmpty() && !flags.shared().containsKey("--image-repository")) {
+            String installed =
+                    cluster.components().installedRepository().orElse(workers.imageRepository());
+            if (!installed.equals(workers.imageRepository())) {
+                flags = flags.withShared("--image-repository", installed);
+                workers = workers.withImageRepository(installed);
+            }
+        }
+        files.saveFlags(flags);
+        return flags.shared().containsKey("--cluster-cidr")
+                ? workers
+                : cluster.components().withInstalledNetwork(workers);
     }
 
     static JoinCredentials serve(GatewayServer gateway, UpSettings settings, UpCertificates keys)
             throws IOException, InterruptedException {
         UpDataDirectory data = settings.data();
-        WorkerSettings workers = settings.workers().orElseThrow();
         WorkerCluster cluster = WorkerCluster.servedBy(gateway);
         if (!Files.exists(data.workersMarker())) {
             List<String> simulated = cluster.components().simulatedState();
@@ -72,11 +106,7 @@ final class UpWorkers {
                                 .formatted(data.root(), String.join(" and ", simulated)));
             }
         }
-        SavedFlags flags = settings.machine().flags();
-        new MachineFiles(data).saveFlags(flags);
-        if (!flags.shared().containsKey("--cluster-cidr")) {
-            workers = cluster.components().withInstalledNetwork(workers);
-        }
+        WorkerSettings workers = remember(settings, cluster);
         if (data.workersMarker().toFile().length() == 0) {
             AtomicFiles.writePublic(data.workersMarker(), UUID.randomUUID().toString());
         }

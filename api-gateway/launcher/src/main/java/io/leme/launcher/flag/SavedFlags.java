@@ -108,6 +108,12 @@ public record SavedFlags(
                 .forEach(line::forget);
     }
 
+    public SavedFlags withShared(String flag, String value) {
+        Map<String, List<String>> more = new TreeMap<>(shared);
+        more.put(flag, List.of(value));
+        return new SavedFlags(own, more, files);
+    }
+
     public boolean isOn(String flag) {
         return shared.containsKey(flag)
                 && GoBoolean.parse(shared.get(flag).getLast().toLowerCase(Locale.ROOT))

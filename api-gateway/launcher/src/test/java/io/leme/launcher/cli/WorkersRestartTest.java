@@ -28,6 +28,7 @@ final class WorkersRestartTest {
                         "--workers",
                         LOOPBACK,
                         "--cluster-cidr=10.7.0.0/16",
+                        "--image-repository=images.test/k",
                         "--controllers=*,-deployment")
                 .close();
         new InProcessCluster(data, "--workers=false").close();
@@ -43,6 +44,9 @@ final class WorkersRestartTest {
         try (var upgraded = new InProcessCluster(data, "--workers", LOOPBACK)) {
             assertRange(upgraded, "b", "10.7.1.0/24");
             assertEventually(() -> assertThat(get(upgraded, sets)).contains("coredns"));
+            assertThat(get(upgraded, "/apis/apps/v1/daemonsets"))
+                    .contains("images.test/k/kube-proxy");
+            assertThat(data.resolve("cluster/flags.json")).content().contains("\"images.test/k\"");
         }
     }
 
@@ -51,10 +55,17 @@ final class WorkersRestartTest {
         new InProcessCluster(data, "--workers", LOOPBACK, "--encrypt-secrets").close();
         var directory = new UpDataDirectory(data);
 
-        for (String key : List.of("encryption.yaml", "service-accounts.key")) {
-            Files.delete(directory.keys().resolve(key));
+        for (String key :
+                List.of(
+                        "encryption.yaml",
+                        "signer/ca.crt",
+                        "ca.crt",
+                        "service-accounts.crt",
+                        "service-accounts.key")) {
+            Path away = Files.move(directory.keys().resolve(key), data.resolve("away"));
             assertThatThrownBy(() -> UpWorkers.requireNothingLost(directory))
                     .hasMessageContaining(key + " is missing");
+            Files.move(away, directory.keys().resolve(key));
         }
         DurableFiles.deleteTree(directory.store());
         assertThatThrownBy(() -> new InProcessCluster(data))

@@ -64,6 +64,19 @@ class WorkerOptionsTest {
                 .hasMessageContaining(problem);
     }
 
+    @ParameterizedTest
+    @CsvSource({"--workers, true", "--disable-force-detach-on-timeout=false, false"})
+    void forcedDetachStaysOffUntilAStartSaysOtherwise(String again, boolean off) {
+        String first = "--workers --bind-address=127.0.0.1";
+        assertThat(settings(first).workers().orElseThrow().disableForceDetachOnTimeout()).isFalse();
+        var line = UpSettings.commandLine(List.of(again));
+
+        settings(first + " --disable-force-detach-on-timeout").machine().flags().addTo(line);
+
+        assertThat(UpSettings.of(line).workers().orElseThrow().disableForceDetachOnTimeout())
+                .isEqualTo(off);
+    }
+
     private static UpSettings settings(String line) {
         return UpSettings.of(UpSettings.commandLine(List.of(line.split(" "))));
     }

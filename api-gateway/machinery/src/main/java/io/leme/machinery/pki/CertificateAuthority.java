@@ -30,6 +30,9 @@ public final class CertificateAuthority {
 
     private static final Duration BACKDATED = Duration.ofHours(1);
 
+    /// A clock that shows less is wrong, as at the boot of a machine without a battery.
+    private static final Instant EARLIEST_TIME = Instant.parse("2026-01-01T00:00:00Z");
+
     private final Identity self;
     private final SecureRandom random;
 
@@ -74,7 +77,7 @@ public final class CertificateAuthority {
             X500Name issuer, X500Name subject, PublicKey key, Instant now, SecureRandom random)
             throws IOException, GeneralSecurityException {
 
-        Instant end = now.plus(AUTHORITY_VALIDITY);
+        Instant end = (now.isBefore(EARLIEST_TIME) ? EARLIEST_TIME : now).plus(AUTHORITY_VALIDITY);
         var keyId = new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key);
         return new CertificateBuilder(issuer, subject, key.getEncoded(), Instant.EPOCH, end, random)
                 .authority(true)

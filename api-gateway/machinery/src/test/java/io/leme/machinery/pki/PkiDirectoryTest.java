@@ -146,6 +146,15 @@ class PkiDirectoryTest {
                 .hasMessageContaining("ca.crt expired on 2036-11-19T12:00:00Z");
     }
 
+    @Test
+    void anAuthorityFromABootWithoutAClockOutlastsTheCorrection() {
+        open(Instant.EPOCH).identity("server", SERVER);
+        X509Certificate first = authority();
+
+        assertThat(read(open(START).identity("server", SERVER)).getNotAfter()).isAfter(START);
+        assertThat(authority()).isEqualTo(first);
+    }
+
     private PkiDirectory open(Instant now) {
         Clock clock = Clock.fixed(now, ZoneOffset.UTC);
         return PkiDirectory.open(temporary.resolve("pki"), clock, new SecureRandom());
