@@ -102,7 +102,7 @@ public final class GatewayCommands {
             --tls-san NAMES  Further names and addresses for the certificate, as of a load balancer.
             --force-new-cluster  After a majority of the machines is lost for good, go on with this
                 one alone. Writes that never reached it are lost.
-            # Real nodes
+            # Real nodes (experimental)
             * --workers  Also run controllers and a scheduler, install kube-proxy and CoreDNS, and
                 print a 'kubeadm join' command. The Kubernetes API then listens on all addresses
                 unless --bind-address is given, and --enable-aggregator-routing is on.
