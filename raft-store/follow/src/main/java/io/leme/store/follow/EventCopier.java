@@ -67,8 +67,7 @@ final class EventCopier {
                 step.run(() -> compareHashes(replica.revision()));
             }
         }
-        // gRPC reconnects by itself, so only the watch shows that one process has given all
-        // answers.
+        // A watch that has ended may have queued the events of another cluster.
         responses.requireOpen();
         // No new key may arrive under old permissions.
         CostlyStep users = loop.steps().users();
