@@ -97,6 +97,14 @@ public final class SourceCheck {
                 if (list.getHeader().getClusterId() != 0) {
                     memberships.add(
                             list.getMembersList().stream().map(Member::getID).sorted().toList());
+                } else if (!follow.acceptsAnySource()
+                        && follow.mode() != FollowSettings.Mode.VIEW) {
+                    // It moves a watch to any cluster that appears behind it, which mixes
+                    // histories.
+                    throw new FollowException(
+                            endpoint
+                                    + " is a grpc-proxy, which hides when its cluster is replaced;"
+                                    + " name the members, or add --follow-accept-any-source");
                 }
             } catch (StatusRuntimeException failure) {
                 problems.add(endpoint + ": " + describe(failure));
