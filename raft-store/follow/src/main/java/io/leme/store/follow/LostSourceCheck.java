@@ -90,7 +90,7 @@ record LostSourceCheck(Replica replica, SourceMonitor monitor, LeaderLoop loop) 
                 return Optional.empty();
             }
             return Optional.of(
-                    new SourceIdentity(replica).mayBeSource(source)
+                    !new SourceIdentity(replica).isOtherHistory(source)
                             ? runs
                             : new Finding(
                                     false,

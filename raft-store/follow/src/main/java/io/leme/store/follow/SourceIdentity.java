@@ -138,15 +138,24 @@ record SourceIdentity(Replica replica) {
         new KeyComparison(replica, source).compareLatestEvents();
     }
 
-    /// False only if there is evidence of another history, which a compaction alone is not.
+    /// False for another history, and for a compacted one once any URL has given reason for doubt.
     boolean mayBeSource(SourceMember source) {
+        return !isOtherHistory(source, replica.notes().otherHistory());
+    }
+
+    /// Whether its own responses show another history, which a compaction alone does not.
+    boolean isOtherHistory(SourceMember source) {
+        return isOtherHistory(source, false);
+    }
+
+    private boolean isOtherHistory(SourceMember source, boolean doubted) {
         try {
             requireLatestEvents(source);
-            return true;
-        } catch (FollowException.Compacted _) {
-            return !replica.notes().otherHistory() && !hasNewLog(source);
-        } catch (Diverged _) {
             return false;
+        } catch (FollowException.Compacted _) {
+            return doubted || hasNewLog(source);
+        } catch (Diverged _) {
+            return true;
         }
     }
 }
