@@ -21,7 +21,9 @@ final class CostlyStep {
 
     /// @param endpoints how many have such a step, because they share one source
     CostlyStep(Ticker ticker, int endpoints) {
-        pause = new RetryPause(ticker, SHORTEST_PAUSE.multipliedBy(endpoints), LONGEST_PAUSE);
+        pause =
+                new RetryPause(
+                        ticker, SHORTEST_PAUSE.multipliedBy(2L * endpoints - 1), LONGEST_PAUSE);
     }
 
     /// Fails as the last run did, until the pause after that is over.
