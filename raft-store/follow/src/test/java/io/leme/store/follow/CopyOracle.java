@@ -4,7 +4,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Range;
 import io.leme.store.command.VersionedKeyValue;
-import io.leme.store.follow.FakeEtcd.Ensemble;
+import io.leme.store.follow.FakeSource.Ensemble;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.offline.etcd.EtcdContent;
@@ -22,7 +22,7 @@ final class CopyOracle {
     int acceptances;
 
     private final Plot plot;
-    private final FakeEtcd etcd;
+    private final FakeSource etcd;
     private final SimulatedStandby standby;
 
     /// The revisions that the last whole copy equals: nearly always one.
@@ -33,7 +33,7 @@ final class CopyOracle {
     private boolean hadLease;
     private long authRevision;
 
-    CopyOracle(FakeEtcd etcd, SimulatedStandby standby) {
+    CopyOracle(FakeSource etcd, SimulatedStandby standby) {
         this.plot = standby.plot;
         this.etcd = etcd;
         this.standby = standby;

@@ -10,7 +10,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.follow.FakeEtcd.Machine;
+import io.leme.store.follow.FakeSource.Machine;
 import io.leme.store.follow.Plot.Step;
 import io.leme.store.follow.SeededScheduler.Host;
 import io.leme.store.rpc.call.Statuses;
@@ -40,7 +40,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/// The network between the site of one standby and a [FakeEtcd], with a proxy or without. A link
+/// The network between the site of one standby and a [FakeSource], with a proxy or without. A link
 /// that is cut holds its messages, as TCP does, so a request may arrive long after its deadline.
 final class FakeNetwork {
     static final URI PROXY_URL = URI.create("http://127.0.1.100:2379");
@@ -48,7 +48,7 @@ final class FakeNetwork {
     final Route route;
 
     private final Plot plot;
-    private final FakeEtcd etcd;
+    private final FakeSource etcd;
     private final Tap tap;
     private final int latencyMillis;
     private final Map<URI, Long> cutUntilMillis = new HashMap<>();
@@ -77,10 +77,10 @@ final class FakeNetwork {
         void arrived(Machine machine, Object request);
 
         /// The standby has got the response.
-        void answered(FakeEtcd.Ensemble cluster, Object response);
+        void answered(FakeSource.Ensemble cluster, Object response);
     }
 
-    FakeNetwork(Plot plot, FakeEtcd etcd, Route route, Tap tap) {
+    FakeNetwork(Plot plot, FakeSource etcd, Route route, Tap tap) {
         this.plot = plot;
         this.etcd = etcd;
         this.route = route;
@@ -280,7 +280,7 @@ final class FakeNetwork {
                 sendEvents();
             } else if (machine.hasLeader()
                     || machine.learner
-                    || !FakeEtcdService.needsLeader(request)) {
+                    || !FakeSourceService.needsLeader(request)) {
                 serve();
             }
         }
@@ -302,9 +302,9 @@ final class FakeNetwork {
             return machine != null;
         }
 
-        private FakeEtcdService service() {
+        private FakeSourceService service() {
             boolean hides = channel.proxied && route == Route.NAMESPACE_PROXY;
-            return new FakeEtcdService(etcd, machine, hides ? FakeEtcd.NAMESPACE : "");
+            return new FakeSourceService(etcd, machine, hides ? FakeSource.NAMESPACE : "");
         }
 
         private void serve() {
@@ -369,7 +369,7 @@ final class FakeNetwork {
         @SuppressWarnings("unchecked") // Each type of request has one type of response.
         private void respond(Object response) {
             trace(response);
-            FakeEtcd.Ensemble cluster = machine.cluster;
+            FakeSource.Ensemble cluster = machine.cluster;
             transmit(() -> {
                 tap.answered(cluster, response);
                 call(() -> listener.onMessage((A) response));

@@ -2,8 +2,8 @@ package io.leme.store.follow;
 
 import io.leme.store.command.FollowState;
 import io.leme.store.config.FollowSettings;
-import io.leme.store.follow.FakeEtcd.Ensemble;
 import io.leme.store.follow.FakeNetwork.Route;
+import io.leme.store.follow.FakeSource.Ensemble;
 import io.leme.store.follow.Mishaps.Kind;
 import io.leme.store.follow.Plot.Step;
 import java.net.URI;
@@ -52,7 +52,7 @@ final class FollowStory implements AutoCloseable {
                     Step.AFTER_PROMOTED);
 
     private final Plot plot;
-    private final FakeEtcd etcd;
+    private final FakeSource etcd;
     private final Mishaps mishaps;
     private final List<SimulatedOperator> operators = new ArrayList<>();
 
@@ -61,7 +61,7 @@ final class FollowStory implements AutoCloseable {
 
     FollowStory(Plot plot, Path root) {
         this.plot = plot;
-        etcd = new FakeEtcd(plot, plot.oneIn(3) ? 1 : 3);
+        etcd = new FakeSource(plot, plot.oneIn(3) ? 1 : 3);
         mishaps = new Mishaps(plot, etcd);
         writeSeconds = plot.pick(List.of(2, 5, 30));
         plot.tell(

@@ -1,8 +1,8 @@
 package io.leme.store.follow;
 
 import com.google.protobuf.ByteString;
-import io.leme.store.follow.FakeEtcd.Ensemble;
-import io.leme.store.follow.FakeEtcd.Machine;
+import io.leme.store.follow.FakeSource.Ensemble;
+import io.leme.store.follow.FakeSource.Machine;
 import io.leme.store.follow.SimulatedStandby.Seat;
 import io.leme.wire.rpc.AlarmMember;
 import io.leme.wire.rpc.AlarmType;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 /// What may happen to a source and its standbys at any moment.
 final class Mishaps {
     private final Plot plot;
-    private final FakeEtcd etcd;
+    private final FakeSource etcd;
     private final List<FakeDatabase> backups = new ArrayList<>();
 
     enum Kind {
@@ -49,7 +49,7 @@ final class Mishaps {
         ACCEPT
     }
 
-    Mishaps(Plot plot, FakeEtcd etcd) {
+    Mishaps(Plot plot, FakeSource etcd) {
         this.plot = plot;
         this.etcd = etcd;
     }
@@ -84,13 +84,7 @@ final class Mishaps {
         plot.tell(kind + " (" + machine + ", " + seat + ", " + millis + " ms)");
         switch (kind) {
             case WIPE -> found(anyId(), etcd.empty(), etcd.machines);
-            case RESTORE ->
-                    found(
-                            anyId(),
-                            etcd.restored(
-                                    plot.oneIn(2) ? backups.getLast() : plot.pick(backups),
-                                    plot.oneIn(3)),
-                            etcd.machines);
+            case RESTORE -> found(anyId(), anyBackup(), etcd.machines);
             case STRAY -> found(anyId(), etcd.empty(), List.of(machine));
             case SPLIT -> split(machine);
             case RETURN -> etcd.gather(etcd.clusters.getFirst());
@@ -100,25 +94,10 @@ final class Mishaps {
             case LEARNER -> demote(machine, millis);
             case COMPACT -> etcd.compact(main, plot.random.nextInt(3));
             case REPLACE_ALL_KEYS -> etcd.replaceAll(main);
-            case LARGE_VALUE ->
-                    etcd.commit(
-                            main,
-                            next ->
-                                    next.put(
-                                            FakeDatabase.LARGE_KEY,
-                                            ByteString.copyFrom(
-                                                    new byte[SimulatedFollower.MAX_VALUE_BYTES])));
+            case LARGE_VALUE -> etcd.commit(main, Mishaps::putLargeValue);
             case CHANGE_PASSWORD -> change(main, data -> data.authRevision++);
             case REUSE_LEASE -> change(main, data -> data.leases.put(2L, 10 + plot.millis()));
-            case NO_SPACE ->
-                    change(
-                            main,
-                            data ->
-                                    data.alarms.add(
-                                            AlarmMember.newBuilder()
-                                                    .setMemberID(machine.id())
-                                                    .setAlarm(AlarmType.NOSPACE)
-                                                    .build()));
+            case NO_SPACE -> change(main, data -> data.alarms.add(noSpace(machine)));
             case DISARM -> disarm(main);
             case CUT_LINK -> standby.network.cut(machine.url, millis);
             case CUT_SITE -> standby.network.cutAll(millis);
@@ -138,8 +117,25 @@ final class Mishaps {
         etcd.listener.run();
     }
 
+    private static void putLargeValue(FakeRevision next) {
+        next.put(
+                FakeDatabase.LARGE_KEY,
+                ByteString.copyFrom(new byte[SimulatedFollower.MAX_VALUE_BYTES]));
+    }
+
+    private static AlarmMember noSpace(Machine machine) {
+        return AlarmMember.newBuilder()
+                .setMemberID(machine.id())
+                .setAlarm(AlarmType.NOSPACE)
+                .build();
+    }
+
+    private FakeDatabase anyBackup() {
+        return etcd.restored(plot.oneIn(2) ? backups.getLast() : plot.pick(backups), plot.oneIn(3));
+    }
+
     private long anyId() {
-        return plot.oneIn(4) ? FakeEtcd.USUAL_ID + etcd.clusters.size() : FakeEtcd.USUAL_ID;
+        return plot.oneIn(4) ? FakeSource.USUAL_ID + etcd.clusters.size() : FakeSource.USUAL_ID;
     }
 
     /// Its clients may take it to the old revision or beyond before the standby looks.

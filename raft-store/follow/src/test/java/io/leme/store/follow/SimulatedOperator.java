@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 
 /// Sends the requests of `leme promote` and of clients to one standby, confirms each plan, and
 /// checks that the responses are true.
-record SimulatedOperator(Plot plot, FakeEtcd etcd, StandbyOracle oracle) {
+record SimulatedOperator(Plot plot, FakeSource etcd, StandbyOracle oracle) {
     private static final long BUMP = 1_000_000;
 
     void promote() {

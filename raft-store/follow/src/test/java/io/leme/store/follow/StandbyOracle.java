@@ -2,9 +2,9 @@ package io.leme.store.follow;
 
 import io.leme.store.apply.Applier;
 import io.leme.store.command.FollowState.Phase;
-import io.leme.store.follow.FakeEtcd.Ensemble;
-import io.leme.store.follow.FakeEtcd.Machine;
 import io.leme.store.follow.FakeNetwork.Route;
+import io.leme.store.follow.FakeSource.Ensemble;
+import io.leme.store.follow.FakeSource.Machine;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.ReadView;
 import io.leme.wire.follow.FollowStatus;
@@ -28,7 +28,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /// Judges what one standby does to its source and tells its operator, by the true state of the
-/// [FakeEtcd] and by the traffic between the two.
+/// [FakeSource] and by the traffic between the two.
 final class StandbyOracle implements FakeNetwork.Tap {
     /// The time without a new fault that a standby gets to notice something and to act on it.
     static final int PATIENCE_MILLIS = 30_000;
@@ -46,7 +46,7 @@ final class StandbyOracle implements FakeNetwork.Tap {
     final CopyOracle copy;
 
     private final Plot plot;
-    private final FakeEtcd etcd;
+    private final FakeSource etcd;
     private final Set<Long> ownFences = new HashSet<>();
     private final Set<URI> knownUrls = new HashSet<>();
     private final Map<Lasting, Long> sinceMillis = new EnumMap<>(Lasting.class);
@@ -82,7 +82,7 @@ final class StandbyOracle implements FakeNetwork.Tap {
         WITHOUT_SOURCE
     }
 
-    StandbyOracle(FakeEtcd etcd, SimulatedStandby standby) {
+    StandbyOracle(FakeSource etcd, SimulatedStandby standby) {
         this.plot = standby.plot;
         this.etcd = etcd;
         this.standby = standby;

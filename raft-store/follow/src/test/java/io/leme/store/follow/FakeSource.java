@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// The machines of a source, and the clusters that they form in the course of a story.
-final class FakeEtcd {
+final class FakeSource {
     static final String NAMESPACE = "a/";
 
     /// etcd derives ids from flags, so a cluster that is founded again often has its old one.
@@ -105,7 +105,7 @@ final class FakeEtcd {
         }
     }
 
-    FakeEtcd(Plot plot, int size) {
+    FakeSource(Plot plot, int size) {
         this.plot = plot;
         this.version = plot.pick(List.of("3.5.21", "3.6.4", "3.7.0"));
         // The follower compares the keys of larger sources less often, and in other ways.

@@ -3,7 +3,7 @@ package io.leme.store.follow;
 import io.grpc.Status;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.follow.FakeEtcd.Machine;
+import io.leme.store.follow.FakeSource.Machine;
 import io.leme.wire.follow.FollowStatusRequest;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
@@ -41,11 +41,11 @@ import io.leme.wire.rpc.WatchResponse;
 import java.util.Collection;
 import java.util.Optional;
 
-/// The responses of one member of a [FakeEtcd]. As in etcd, only linearizable reads and requests
+/// The responses of one member of a [FakeSource]. As in etcd, only linearizable reads and requests
 /// that go through the log need a leader. Refusals are thrown as [StoreErrorException].
 ///
 /// @param namespace that a proxy puts before each key of a range or a watch
-record FakeEtcdService(FakeEtcd etcd, Machine machine, String namespace) {
+record FakeSourceService(FakeSource etcd, Machine machine, String namespace) {
     static boolean needsLeader(Object request) {
         return switch (request) {
             case RangeRequest range -> !range.getSerializable();
