@@ -71,6 +71,11 @@ final class VolumeMatch {
     }
 
     static boolean sameVolumeMode(KubeObject volume, KubeObject claim) {
-        return volume.spec().path("volumeMode").equals(claim.spec().path("volumeMode"));
+        return volumeMode(volume).equals(volumeMode(claim));
+    }
+
+    /// Objects that an old Kubernetes stored have no mode.
+    private static String volumeMode(KubeObject object) {
+        return object.spec().path("volumeMode").asText("Filesystem");
     }
 }

@@ -42,6 +42,15 @@ class VolumeControllersTest extends ClusterFixture {
         running = run(VolumeControllersTest::register);
     }
 
+    @ParameterizedTest
+    @CsvSource({"Filesystem, true", "Block, false"})
+    void aVolumeWithoutAModeHoldsAFileSystem(String mode, boolean fits) {
+        claim("c", "volumeMode: " + mode);
+        KubeObject volume = new KubeObject(VOLUME, yaml("{metadata: {name: v}, spec: {}}"));
+
+        assertThat(VolumeMatch.sameVolumeMode(volume, get(VOLUME_CLAIM, "c"))).isEqualTo(fits);
+    }
+
     @Test
     void aVolumeIsNotRecycledUnderAPodWhoseClaimIsGone() {
         running.close();

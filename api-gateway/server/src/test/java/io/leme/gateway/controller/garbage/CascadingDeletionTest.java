@@ -234,7 +234,8 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
         ApiObject web =
                 create(
                         services,
-                        "{'metadata':{'name':'web','ownerReferences':[%s]},'spec':{'ports':[{'port':80}]}}"
+                        ("{'metadata':{'name':'web','ownerReferences':[%s]},"
+                                        + "'spec':{'ports':[{'port':80}]}}")
                                 .formatted(reference(owner)));
         String address = web.tree().at("/spec/clusterIP").asText();
         assertThat(
