@@ -5,6 +5,7 @@ import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.AtomicFiles;
+import io.leme.store.storage.files.LogDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -66,7 +67,9 @@ final class LocalMembers implements AutoCloseable {
     static boolean existIn(UpDataDirectory data) throws IOException {
         int count = savedPorts(data).size();
         return IntStream.range(0, count)
-                        .filter(i -> EmbeddedStore.existsIn(data.members().resolve(name(i))))
+                        .mapToObj(i -> data.members().resolve(name(i)))
+                        .filter(EmbeddedStore::existsIn)
+                        .filter(member -> Files.exists(LogDirectory.in(member)))
                         .count()
                 > count / 2;
     }

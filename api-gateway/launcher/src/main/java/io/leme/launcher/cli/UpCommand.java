@@ -125,6 +125,9 @@ public final class UpCommand implements CommandRunner.Command {
             var generated = new UpKeys(settings, settings.inMemory());
             UpCertificates keys = generated.certificates();
             UpStore store = UpStore.start(settings, keys, peers, progress, closer);
+            if (peers.isEmpty()) {
+                UpWorkers.requireObjects(settings.data(), store);
+            }
             store.embedded().ifPresent(member -> watch(member, systemd, closer));
             // Requests use the routes until the gateway is closed.
             Closer afterGateway = closer.add(new Closer());

@@ -1,5 +1,8 @@
 package io.leme.launcher.cli;
 
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.RangeOptions;
 import io.leme.controllers.config.ControlPlaneMachine;
 import io.leme.controllers.config.JoinCredentials;
 import io.leme.controllers.config.WorkerSettings;
@@ -22,6 +25,10 @@ import java.util.UUID;
 
 /// The steps of a start that concern real nodes.
 final class UpWorkers {
+    private static final String LOST_PODS =
+            "kubelets would remove all pods. Put it back, or run 'leme snapshot restore"
+                    + " --up-data-dir'";
+
     private UpWorkers() {}
 
     /// Refuses to make anew what the nodes of this directory depend on. Without both store and CA,
@@ -34,11 +41,7 @@ final class UpWorkers {
             if (Files.notExists(data.keys().resolve("ca.crt"))) {
                 return;
             }
-            throw lost(
-                    data,
-                    "its store",
-                    "kubelets would remove all pods. Put it back, or run 'leme snapshot restore"
-                            + " --up-data-dir'");
+            throw lost(data, "its store", LOST_PODS);
         }
         requireKeys(data);
         if (new MachineFiles(data)
@@ -47,6 +50,23 @@ final class UpWorkers {
                         .isPresent()
                 && !Files.exists(data.encryption())) {
             throw lost(data, data.encryption().toString(), "no Secret could be read. Put it back");
+        }
+    }
+
+    /// Refuses a store that starts but holds no cluster, as one without its log and state does.
+    static void requireObjects(UpDataDirectory data, UpStore store) {
+        if (Files.notExists(data.workersMarker())) {
+            return;
+        }
+        String prefix = store.access().prefix() + "/";
+        var namespaces = KeyRange.prefix(ByteSequence.utf8(prefix + "namespaces/"));
+        try (var client = store.connect()) {
+            if (client.kv()
+                    .range(namespaces, RangeOptions.standard().withLimit(1))
+                    .first()
+                    .isEmpty()) {
+                throw lost(data, "the data under --etcd-prefix " + prefix, LOST_PODS);
+            }
         }
     }
 

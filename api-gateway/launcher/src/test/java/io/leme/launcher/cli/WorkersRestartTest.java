@@ -67,6 +67,13 @@ final class WorkersRestartTest {
                     .hasMessageContaining(key + " is missing");
             Files.move(away, directory.keys().resolve(key));
         }
+        assertThatThrownBy(() -> new InProcessCluster(data, "--etcd-prefix=/other"))
+                .hasMessageContaining("/other/ is missing");
+        DurableFiles.deleteTree(directory.store().resolve("raft"));
+        DurableFiles.deleteTree(directory.store().resolve("state"));
+        assertThatThrownBy(() -> new InProcessCluster(data))
+                .hasMessageContaining("/registry/ is missing");
+
         DurableFiles.deleteTree(directory.store());
         assertThatThrownBy(() -> new InProcessCluster(data))
                 .hasMessageContaining("its store is missing");
@@ -77,6 +84,22 @@ final class WorkersRestartTest {
 
         Files.delete(directory.workersMarker());
         new InProcessCluster(data).close();
+    }
+
+    @Test
+    void aMajorityOfMembersMustHaveItsLog() throws Exception {
+        var directory = new UpDataDirectory(data);
+        for (String name : List.of("m1", "m2", "m3")) {
+            Path member = directory.members().resolve(name);
+            Files.createDirectories(member.resolve("raft"));
+            Files.writeString(member.resolve("member.properties"), "member-id=1\ncluster-id=1");
+        }
+        Files.writeString(directory.members().resolve("peer-ports"), "1\n2\n3");
+
+        Files.delete(directory.members().resolve("m1/raft"));
+        assertThat(LocalMembers.existIn(directory)).isTrue();
+        Files.delete(directory.members().resolve("m2/raft"));
+        assertThat(LocalMembers.existIn(directory)).isFalse();
     }
 
     private static void assertRange(InProcessCluster cluster, String node, String range)
