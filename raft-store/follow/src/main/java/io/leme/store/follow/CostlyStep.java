@@ -53,4 +53,9 @@ final class CostlyStep {
     boolean isDue() {
         return pause.isOver();
     }
+
+    /// Keeps the pause, but not a reason that has become outdated.
+    void forgetFailure() {
+        lastFailure = null;
+    }
 }

@@ -232,7 +232,7 @@ final class FollowSession {
             proof.finish(
                     content.forEachVersion(proof::add).bumpRevision(),
                     sameLog,
-                    KeyComparison.countKeys(copy));
+                    ContinuationProof.Census.of(keys, copy.revision()));
         } catch (Diverged unproven) {
             // Later writes may hide the contradiction.
             replica.note(notes -> notes.withOtherHistory(true));

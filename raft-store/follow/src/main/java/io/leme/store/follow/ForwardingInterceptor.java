@@ -147,7 +147,7 @@ final class ForwardingInterceptor implements ServerInterceptor {
                         || isLeaseRead(request));
     }
 
-    /// An alarm stops the copying, and its end may replace the copy.
+    /// An alarm stops the copying, and its end resumes it.
     private boolean needsCertificate(Object request) {
         return replica.state().isFollower()
                 && (request instanceof AlarmRequest alarm

@@ -212,10 +212,6 @@ record KeyComparison(Replica replica, SourceMember source) {
         }
     }
 
-    static long countKeys(ReadView view) {
-        return view.range(RequestConverter.range(page(ALL, 0, 1))).count();
-    }
-
     private static RangeRequest page(ByteString from, long revision, int keys) {
         return RangeRequest.newBuilder()
                 .setKey(from)

@@ -318,6 +318,7 @@ final class LeaderLoop implements Runnable {
     }
 
     void following() {
+        steps().snapshot().forgetFailure();
         followingNanos = OptionalLong.of(replica.nanos());
         problem = "";
         failures.clear();

@@ -76,12 +76,12 @@ record LostSourceCheck(Replica replica, SourceMonitor monitor, LeaderLoop loop) 
 
     private Optional<Finding> lookAt(SourceMember source) {
         URI url = source.endpoint();
+        String otherwise =
+                replica.state().hasDiverged()
+                        ? "add --allow-two-writers"
+                        : "promote without --force";
         var runs =
-                new Finding(
-                        true,
-                        "the source still runs at "
-                                + url
-                                + "; stop it, or promote without --force");
+                new Finding(true, "the source still runs at " + url + "; stop it, or " + otherwise);
         boolean answered = false;
         try {
             source.status();

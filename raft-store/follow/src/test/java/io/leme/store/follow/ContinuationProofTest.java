@@ -21,10 +21,11 @@ final class ContinuationProofTest {
             textBlock =
                     """
                     the last put     | d:x:6:6:1                     | 0  | false |
-                    half of the keys | a:x:2:2:1 b:y:3:9:3 e:x:8:8:1 | 0  | true  |
-                    a new log        | a:x:2:2:1 b:y:3:9:3           | 0  | false | may have been
-                    a bump           | a:x:2:2:1 b:x:3:5:2           | 20 | true  | may have been
-                    one busy key     | a:x:2:20:19 a:x:2:21:20       | 0  | true  | may have been
+                    half of the keys | a:x:2:2:1 d:y:6:9:3 e:x:8:8:1 | 0  | true  |
+                    a lost creation  | a:x:2:2:1 b:x:3:5:2 c:x:4:4:1 | 0  | true  | may have been
+                    a new log        | a:x:2:2:1 d:y:6:9:3           | 0  | false | may have been
+                    a bump           | a:x:2:2:1 d:y:6:9:3           | 20 | true  | may have been
+                    one busy key     | d:x:6:20:15 d:x:6:21:16       | 0  | true  | may have been
                     recreated keys   | a:x:7:7:1 b:x:8:8:1           | 0  | true  | may have been
                     another value    | a:y:2:2:1 d:x:6:6:1           | 0  | true  | contradicts
                     an older version | b:x:3:3:1 d:x:6:6:1           | 0  | true  | contradicts
@@ -38,7 +39,7 @@ final class ContinuationProofTest {
         Throwable thrown =
                 catchThrowable(() -> {
                     rows(snapshot).forEach(kv -> proof.add(new KeyVersion(kv, 0, false)));
-                    proof.finish(bump, sameLog, 4);
+                    proof.finish(bump, sameLog, new ContinuationProof.Census(4, 6));
                 });
 
         if (refusal == null) {

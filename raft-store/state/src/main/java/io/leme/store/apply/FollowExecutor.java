@@ -85,9 +85,10 @@ record FollowExecutor(
 
     /// A whole copy gives way only to a whole snapshot, whose import is never begun anew.
     private boolean mayDropKeys(Phase phase) {
-        return phase == Phase.NONE || phase == Phase.IMPORTING
-                ? admission.source().parts() == 0
-                : !stagesSnapshots() || admission.source().hasWholeSnapshot(rows);
+        if (phase == Phase.NONE || phase == Phase.IMPORTING) {
+            return admission.source().parts() == 0;
+        }
+        return !stagesSnapshots() || admission.source().hasWholeSnapshot(rows);
     }
 
     private boolean stagesSnapshots() {

@@ -8,6 +8,7 @@ import io.grpc.Status;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.error.StoreError;
 import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.MemberListResponse;
 import io.leme.wire.rpc.RangeResponse;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
@@ -32,8 +33,7 @@ class FaultySourceTest extends TwoSites {
         source.start().put("later", "");
         awaitEqualKeys();
 
-        source.start(wiped);
-        follower.awaitProblem("contradicts the copy");
+        source.start(wiped + "-again").put("heartbeat", "");
         assertThat(follower.promote(1000)).contains("does not continue the copy", "Promoted");
         assertThat(follower.keys()).containsAll(copy);
         eventually(() -> follower.status().getSecondWriter());
@@ -103,7 +103,12 @@ class FaultySourceTest extends TwoSites {
     @Test
     void anAbortSaysThatItsFenceMayRemainUntilItIsRemoved() throws Exception {
         try (var proxy = new SourceProxy(source)) {
-            proxy.responses.put("MemberList", _ -> new byte[0]);
+            // So that the follower knows no other way to the source.
+            var noMembers =
+                    MemberListResponse.newBuilder()
+                            .setHeader(source.range(0, true).orFail().getHeader())
+                            .build();
+            proxy.responses.put("MemberList", _ -> noMembers.toByteArray());
             follow(proxy.flag());
             proxy.admission = _ -> source.alarms().isEmpty() ? Status.OK : Status.UNAVAILABLE;
             var promotion = new FutureTask<>(() -> follower.promote(0));
