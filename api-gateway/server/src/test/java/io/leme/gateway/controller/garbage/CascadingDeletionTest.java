@@ -219,7 +219,8 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
     @Test
     void aKindThatCannotBeListedHoldsUpNoDeletionInTheBackground() {
         map("garbage", "", GONE);
-        Resource unreachable = leases::definition;
+        ResourceDefinition definition = leases.definition();
+        Resource unreachable = () -> definition;
         var partial = new ResourceCatalog(List.of(configMaps, secrets, unreachable));
 
         try (var _ = GarbageCollector.start(partial, _ -> false)) {
