@@ -16,12 +16,17 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.PodPhase;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Creates, repairs and deletes the pods of StatefulSets, and records the events for it.
 record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claims) {
 
     /// Creates a pod and its claims, unless the claims of an earlier pod have yet to go.
-    void create(StatefulSet set, long ordinal, KubeObject revision) {
+    ///
+    /// @param podRefused shared by the creations of a sync. Once it is set, a pod gets its claims
+    ///   only by [#repair], so that no volumes are provisioned for a set whose pods are all
+    ///   refused.
+    void create(StatefulSet set, long ordinal, KubeObject revision, AtomicBoolean podRefused) {
         String name = set.podName(ordinal);
         if (claims.awaitGarbageCollection(set, ordinal)) {
             return;
@@ -32,8 +37,21 @@ record StatefulPods(ApiClient client, EventRecorder events, StatefulClaims claim
                 name,
                 () -> {
                     claims.requireNoneTerminating(set, ordinal);
-                    claims.createMissing(set, ordinal);
-                    client.create(ApiKind.POD, newPod(set, ordinal, revision));
+                    if (!podRefused.get()) {
+                        claims.createMissing(set, ordinal);
+                    }
+                    try {
+                        client.create(ApiKind.POD, newPod(set, ordinal, revision));
+                    } catch (ApiException refused) {
+                        if (!refused.is(StatusReason.ALREADY_EXISTS)) {
+                            podRefused.set(true);
+                            // The claims go with the set also if their pod never comes.
+                            claims.applyRetentionPolicy(
+                                    set,
+                                    new KubeObject(ApiKind.POD, newPod(set, ordinal, revision)));
+                        }
+                        throw refused;
+                    }
                 });
         claims.reportForeignControllers(set, ordinal);
     }

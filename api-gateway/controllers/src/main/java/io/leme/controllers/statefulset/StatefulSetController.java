@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
@@ -109,12 +110,14 @@ public final class StatefulSetController extends ObjectController {
             Revisions revisions,
             IndependentSteps requests) {
         KubeObject current = currentRevision(set, revisions);
+        var podRefused = new AtomicBoolean();
         Consumer<Long> create =
                 ordinal ->
                         podWrites.create(
                                 set,
                                 ordinal,
-                                set.staysCurrent(ordinal) ? current : revisions.latest());
+                                set.staysCurrent(ordinal) ? current : revisions.latest(),
+                                podRefused);
         Consumer<KubeObject> setOwners = pod -> podWrites.claims().applyRetentionPolicy(set, pod);
         Set<KubeObject> prepared =
                 new HashSet<>(ParallelRequests.attempt(requests, steps.retain(), setOwners));

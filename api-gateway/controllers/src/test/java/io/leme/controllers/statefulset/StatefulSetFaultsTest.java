@@ -11,6 +11,7 @@ import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.OwnerReference;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,13 +74,28 @@ class StatefulSetFaultsTest extends StatefulSetFixture {
     }
 
     @Test
-    void aRefusedPodHoldsUpNoOtherAndItsClaimGetsNoOwner() {
+    void aRefusedPodHoldsUpNoOtherAndItsClaimGoesWithTheSet() {
         intercept(Refusals.of(ApiRequest.Create.class, ApiKind.POD, "web-0"));
 
         startWithReadySet("{" + PARALLEL + ", " + POLICY + "{whenDeleted: Delete}}");
 
         assertThat(names(ApiKind.POD)).containsExactly("web-1", "web-2");
-        assertThat(claimOwners()).containsExactly("", "web", "web");
+        assertThat(claimOwners()).containsExactly("web", "web", "web");
+    }
+
+    @Test
+    void aSetWhosePodsAreAllRefusedGetsOnlyItsFirstClaim() {
+        intercept(request -> {
+            if (request instanceof ApiRequest.Create && request.kind().equals(ApiKind.POD)) {
+                throw ApiErrors.serviceUnavailable("down");
+            }
+        });
+        start();
+
+        createSet("{" + PARALLEL + "}");
+        advanceSeconds(10);
+
+        assertThat(names(ApiKind.VOLUME_CLAIM)).containsExactly("data-web-0");
     }
 
     @Test
