@@ -15,6 +15,8 @@ import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
+import io.leme.gateway.inprocess.ServedApi;
+import io.leme.gateway.server.ApiExtension;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.CertificateProfile;
@@ -25,10 +27,12 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /// A gateway in this process on a real etcd, that can be stopped and started again at its address.
 public final class TestGateway implements AutoCloseable {
@@ -38,7 +42,12 @@ public final class TestGateway implements AutoCloseable {
     private final Path authority;
     private volatile GatewayServer server;
 
-    private TestGateway(EtcdProcess etcd, PkiDirectory keys, int port, ApiSettings api)
+    private interface FirstStart {
+        GatewayServer with(ServerSettings settings) throws IOException;
+    }
+
+    private TestGateway(
+            EtcdProcess etcd, PkiDirectory keys, int port, ApiSettings api, FirstStart start)
             throws IOException {
         this.etcd = etcd;
         this.admin = keys.identity("admin", SharedKeys.ADMIN);
@@ -69,7 +78,7 @@ public final class TestGateway implements AutoCloseable {
                         StorageSettings.STANDARD,
                         ServingSettings.STANDARD,
                         AuditSettings.NONE);
-        this.server = GatewayServer.start(settings);
+        this.server = start.with(settings);
     }
 
     /// @param folder for everything; empty
@@ -81,7 +90,33 @@ public final class TestGateway implements AutoCloseable {
     /// @param port 0 for any; a restart takes another one then
     public static TestGateway start(Path folder, int port, ApiSettings api) throws IOException {
         PkiDirectory keys = SharedKeys.in(folder.resolve("pki"));
-        return new TestGateway(EtcdProcess.start(folder), keys, port, api);
+        return new TestGateway(EtcdProcess.start(folder), keys, port, api, GatewayServer::start);
+    }
+
+    /// For controllers in this process. A restart ends their API and their clock.
+    ///
+    /// @param clock of the timestamps in objects
+    public static TestGateway start(
+            Path folder, ApiSettings served, InstantSource clock, Consumer<ServedApi> user)
+            throws IOException {
+        FirstStart start =
+                settings -> {
+                    GatewayServer server = GatewayServer.open(settings, GatewayServer.schemas());
+                    try {
+                        server.serve(
+                                clock,
+                                api -> {
+                                    user.accept(api);
+                                    return ApiExtension.NONE;
+                                });
+                        return server;
+                    } catch (InterruptedException e) {
+                        server.close();
+                        throw new AssertionError(e);
+                    }
+                };
+        PkiDirectory keys = SharedKeys.in(folder.resolve("pki"));
+        return new TestGateway(EtcdProcess.start(folder), keys, 0, served, start);
     }
 
     /// The port that the gateway listens on.
