@@ -43,6 +43,7 @@ final class FenceGuard implements Runnable {
             try {
                 removeAborted();
                 findSecondWriter();
+                removeCopies();
             } catch (FollowException | StoreErrorException failure) {
                 LOG.debug("the fence was not checked: {}", failure.getMessage());
             }
@@ -72,6 +73,22 @@ final class FenceGuard implements Runnable {
                     notes.removedFence().covers(fence.alarm())
                             ? notes
                             : notes.withRemovedFence(fence));
+        }
+    }
+
+    /// A fence that the source has lost may live on in a backup, or in a member that has left it.
+    private void removeCopies() {
+        FollowState state = replica.state();
+        if (state.phase() == Phase.FOLLOWING
+                && !state.fence().isInitial()
+                && !mayBeFenced(state)
+                && replica.parts.leadership().isLeader()) {
+            replica.askEach(
+                    identity.urls(),
+                    source ->
+                            source.status().getErrorsCount() > 0
+                                    ? remove(source, state.fence())
+                                    : Optional.empty());
         }
     }
 
