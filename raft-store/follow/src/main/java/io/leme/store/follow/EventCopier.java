@@ -61,6 +61,10 @@ final class EventCopier {
     void verify() {
         identity.requireLatestEvents(source);
         boolean inDoubt = replica.state().hasDiverged() || replica.notes().otherHistory();
+        if (inDoubt) {
+            // Before the costly steps, whose pauses would delay the right source when it returns.
+            metadata.requireNoOlderUsers(source.authStatus());
+        }
         if (replica.parts.state().isComplete()) {
             CostlyStep step = loop.steps().comparison();
             if (inDoubt || (step.isDue() && comparison.isQuick())) {

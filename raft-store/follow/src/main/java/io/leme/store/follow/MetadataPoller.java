@@ -189,11 +189,7 @@ final class MetadataPoller {
         if (SourceRights.isCopied(status, own)) {
             return;
         }
-        if (status.getAuthRevision() < own.revision()) {
-            // The users of a source that has lost its data would leave the copy open to all.
-            throw new FollowException.Diverged(
-                    "the users of the source are older than the copied ones");
-        }
+        requireNoOlderUsers(status);
         Optional<SourceRights> rights =
                 SourceRights.read(replica, source, status).filter(SourceRights::isComplete);
         AuthState users = rights.map(SourceRights::current).orElseGet(this::downloadUsers);
@@ -201,6 +197,14 @@ final class MetadataPoller {
             throw new FollowException("the snapshot of the source lacks its latest users");
         }
         copy(new FollowChange.Users(AuthTable.encode(users)));
+    }
+
+    /// The users of a source that has lost its data would leave the copy open to all.
+    void requireNoOlderUsers(AuthStatusResponse status) {
+        if (status.getAuthRevision() < replica.parts.state().auth().revision()) {
+            throw new FollowException.Diverged(
+                    "the users of the source are older than the copied ones");
+        }
     }
 
     /// On a connection of its own, so that events do not wait behind the snapshot.
