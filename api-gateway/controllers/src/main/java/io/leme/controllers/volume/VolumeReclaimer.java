@@ -174,11 +174,11 @@ final class VolumeReclaimer extends ObjectController {
     }
 
     private void recycle(KubeObject volume) {
-        if (!volume.spec().has("hostPath") && !volume.spec().has("nfs")) {
-            fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
-        } else if (isInUse(volume)) {
+        if (isInUse(volume)) {
             events.normal(volume, "VolumeFailedRecycle", "Volume is used by pods");
             controller.enqueueAt(volume.key(), context.monotonic().plus(RECHECK));
+        } else if (!volume.spec().has("hostPath") && !volume.spec().has("nfs")) {
+            fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
         } else if (eraser.erase(volume)) {
             unbind(volume);
             events.normal(volume, "VolumeRecycled", "Volume recycled");

@@ -31,7 +31,7 @@ class BadDaysTest {
     private static final String ALL = "1-100";
 
     /// Few stories that take most kinds of step between them.
-    private static final String VARIED = "16,20,21,42,52";
+    private static final String VARIED = "16,20,21,42,52,79";
 
     private static final Path OUTPUT = Path.of("target", "bad-days");
 
