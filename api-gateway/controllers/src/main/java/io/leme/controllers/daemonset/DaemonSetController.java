@@ -136,10 +136,14 @@ public final class DaemonSetController extends ObjectController {
             events.normal(state.set(), "SucceededDaemonPod", message);
             return true;
         }
+        if (backoff.isLast(node.name(), pod)) {
+            // Its deletion was refused, which is no further failure of the daemon.
+            return true;
+        }
         if (!controller.dueOrRequeue(state.set().key(), backoff.notBefore(node.name()))) {
             return false;
         }
-        backoff.recordDeletion(node.name(), context.monotonic());
+        backoff.recordDeletion(node.name(), pod, context.monotonic());
         String message = "Found failed" + found + ", will try to kill it";
         events.warning(state.set(), "FailedDaemonPod", message);
         return true;
@@ -183,7 +187,7 @@ public final class DaemonSetController extends ObjectController {
         private final Map<String, Deletion> lastByNode = new HashMap<>();
         private String generation = "";
 
-        private record Deletion(MonotonicTime time, int number) {}
+        private record Deletion(String podUid, MonotonicTime time, int number) {}
 
         /// Forgets the failures of other generations, and those that are long past.
         void expire(KubeObject set, MonotonicTime now) {
@@ -204,9 +208,15 @@ public final class DaemonSetController extends ObjectController {
                     : last.time().plus(PAUSES.after(last.number()));
         }
 
-        void recordDeletion(String node, MonotonicTime now) {
+        boolean isLast(String node, KubeObject pod) {
             Deletion last = lastByNode.get(node);
-            lastByNode.put(node, new Deletion(now, last == null ? 1 : last.number() + 1));
+            return last != null && last.podUid().equals(pod.uid());
+        }
+
+        void recordDeletion(String node, KubeObject pod, MonotonicTime now) {
+            Deletion last = lastByNode.get(node);
+            lastByNode.put(
+                    node, new Deletion(pod.uid(), now, last == null ? 1 : last.number() + 1));
         }
     }
 }

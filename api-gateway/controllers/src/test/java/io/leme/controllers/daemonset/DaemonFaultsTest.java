@@ -36,6 +36,19 @@ class DaemonFaultsTest extends DaemonSetFixture {
     }
 
     @Test
+    void refusedDeletionsDoNotLengthenTheBackoffOfAFailedPod() {
+        startWithSet("{}");
+        intercept(Refusals.of(ApiRequest.Delete.class, ApiKind.POD, podOn("a").name()));
+        patchStatus(ApiKind.POD, podOn("a").name(), "phase: Failed");
+        advance(Duration.ofMinutes(5));
+
+        intercept(_ -> {});
+        advance(Duration.ofMinutes(1));
+
+        assertThat(podOn("a").asPod().isTerminal()).isFalse();
+    }
+
+    @Test
     void anUnavailablePodOfADeletedNodeCountsAgainstTheLimit() {
         startWithSet("{}");
         makeReady();
