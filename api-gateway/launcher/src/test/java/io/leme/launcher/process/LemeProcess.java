@@ -19,7 +19,7 @@ public final class LemeProcess implements AutoCloseable {
     /// @param folder its working directory, which is created
     public LemeProcess(ProcessBuilder command, Path folder) throws IOException {
         log = Files.createTempFile(Files.createDirectories(folder), "leme", ".log");
-        // RocksDB unpacks its library there, and a killed process leaves it.
+        // The library of RocksDB is unpacked there.
         command.environment().put("ROCKSDB_SHAREDLIB_DIR", folder.toString());
         process =
                 command.directory(folder.toFile())

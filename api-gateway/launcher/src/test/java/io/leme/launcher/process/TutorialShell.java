@@ -105,7 +105,7 @@ final class TutorialShell implements AutoCloseable {
         environment.put("HOME", folder.toString());
         // The clients end before their garbage matters.
         environment.put("GOGC", "off");
-        // RocksDB unpacks its library there, and a killed process leaves it.
+        // The library of RocksDB is unpacked there.
         environment.put("ROCKSDB_SHAREDLIB_DIR", folder.toString());
         builder.directory(folder.toFile())
                 .redirectErrorStream(true)

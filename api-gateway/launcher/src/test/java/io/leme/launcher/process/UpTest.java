@@ -173,7 +173,7 @@ class UpTest {
                         .directory(folder.toFile())
                         .redirectOutput(folder.resolve(name + ".out").toFile())
                         .redirectError(folder.resolve(name + ".err").toFile());
-        // RocksDB unpacks its library there, and a killed process leaves it.
+        // The library of RocksDB is unpacked there.
         Path libraries = Files.createDirectories(folder.resolve(name + "-libraries"));
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
         builder.environment().put("NOTIFY_SOCKET", systemd.name());

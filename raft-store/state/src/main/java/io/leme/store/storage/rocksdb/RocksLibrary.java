@@ -12,7 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Loads RocksDB's native library. By itself, RocksDB would unpack it into the folder for temporary
-/// files, which may be mounted with `noexec`, and a killed process would leave it there.
+/// files, which may be mounted with `noexec`, and a killed process would leave it there. In
+/// `ROCKSDB_SHAREDLIB_DIR` it would use a fixed name, and crash processes that start together.
 final class RocksLibrary {
     /// The system property with the folder into which the library is unpacked.
     private static final String WORK_DIRECTORY = "leme.native.workdir";
@@ -27,18 +28,20 @@ final class RocksLibrary {
         if (RocksDB.rocksdbVersion() != null) {
             return;
         }
-        if (System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
-            try {
-                System.loadLibrary(Environment.getJniLibraryName("rocksdb"));
-            } catch (UnsatisfiedLinkError notUnpacked) {
-                loadFromJar();
-            }
+
+        try {
+            System.loadLibrary(Environment.getJniLibraryName("rocksdb"));
+        } catch (UnsatisfiedLinkError notUnpacked) {
+            loadFromJar();
         }
         RocksDB.loadLibrary();
     }
 
     private static void loadFromJar() {
-        String parent = System.getProperty(WORK_DIRECTORY, System.getProperty("java.io.tmpdir"));
+        String parent = System.getenv().getOrDefault("ROCKSDB_SHAREDLIB_DIR", "");
+        if (parent.isEmpty()) {
+            parent = System.getProperty(WORK_DIRECTORY, System.getProperty("java.io.tmpdir"));
+        }
         try {
             Path directory = Files.createTempDirectory(Path.of(parent), "leme-native-");
             try {
