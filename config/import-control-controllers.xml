@@ -27,6 +27,22 @@
   <subpackage name="certificate">
     <allow pkg="org.bouncycastle"/>
     <allow pkg="javax.crypto"/>
+    <allow pkg="io.leme.controllers.owner"/>
+  </subpackage>
+
+  <subpackage name="disruption">
+    <allow pkg="io.leme.controllers.disruption"/>
+    <allow pkg="io.leme.controllers.owner"/>
+  </subpackage>
+
+  <subpackage name="job">
+    <allow pkg="io.leme.controllers.job"/>
+    <allow pkg="io.leme.controllers.owner"/>
+  </subpackage>
+
+  <subpackage name="volume">
+    <allow pkg="io.leme.controllers.volume"/>
+    <allow pkg="io.leme.controllers.owner"/>
   </subpackage>
 
   <subpackage name="(?!config|informer)[a-z]+" regex="true">

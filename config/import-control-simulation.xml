@@ -26,6 +26,7 @@
   <subpackage name="node">
     <allow pkg="io.leme.controllers.nodelifecycle"/>
     <allow pkg="io.leme.controllers.scheduler"/>
+    <allow class="io.leme.controllers.volume.VolumeEraser"/>
     <allow pkg="io.leme.simulation.node"/>
   </subpackage>
 

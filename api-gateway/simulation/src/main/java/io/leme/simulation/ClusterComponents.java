@@ -1,6 +1,6 @@
 package io.leme.simulation;
 
-import io.leme.controllers.ControllerManager;
+import io.leme.controllers.ControllerRuntime;
 import io.leme.controllers.ControllerSet;
 import io.leme.controllers.certificate.ClusterInfoPublisher;
 import io.leme.controllers.certificate.KubeadmObjects;
@@ -33,15 +33,15 @@ import java.util.Set;
 
 /// The running controller manager, scheduler and nodes of a simulation.
 public final class ClusterComponents implements AutoCloseable {
-    private final ControllerManager manager;
+    private final ControllerRuntime runtime;
     private final ClusterClock clock;
     private final ControllerContext root;
     private final ControllerContext nodes;
 
-    /// @param manager is closed with this
-    public ClusterComponents(ControllerManager manager) {
-        this.manager = manager;
-        this.root = manager.root();
+    /// @param runtime is closed with this
+    public ClusterComponents(ControllerRuntime runtime) {
+        this.runtime = runtime;
+        this.root = runtime.root();
         this.clock = root.clock();
         this.nodes = root.newComponent("kubelet");
     }
@@ -70,7 +70,7 @@ public final class ClusterComponents implements AutoCloseable {
     public void start(
             SimulationSettings settings, Set<BuiltInController> enabled, PodServers servers)
             throws InterruptedException {
-        TimeScaleController.register(root, manager.thread(), settings.timeScale());
+        TimeScaleController.register(root, runtime.thread(), settings.timeScale());
         Standby.register(
                 root,
                 "kube-controller-manager",
@@ -130,7 +130,7 @@ public final class ClusterComponents implements AutoCloseable {
     ///
     /// @return false if a sync has outlasted the bound; there is no pause then
     public boolean pause(Duration bound) throws InterruptedException {
-        boolean paused = manager.pause().begin(bound);
+        boolean paused = runtime.pause().begin(bound);
         if (paused) {
             clock.beginWork();
         }
@@ -140,7 +140,7 @@ public final class ClusterComponents implements AutoCloseable {
     /// Ends the pause, on the thread that began it.
     public void resume() {
         try {
-            manager.pause().end();
+            runtime.pause().end();
         } finally {
             clock.endWork();
         }
@@ -148,12 +148,12 @@ public final class ClusterComponents implements AutoCloseable {
 
     /// Waits until no component has work to do, but at most for `bound`.
     public void awaitIdle(Duration bound) throws InterruptedException {
-        manager.awaitIdle(bound);
+        runtime.awaitIdle(bound);
     }
 
     @Override
     public void close() {
         nodes.close();
-        manager.close();
+        runtime.close();
     }
 }

@@ -44,7 +44,7 @@ public record SimulatedCluster(
     private static SimulatedCluster attach(
             ServedApi api, ClusterClock clock, SimulationSettings settings) {
         ClusterComponents.restoreTime(api, clock);
-        var components = new ClusterComponents(WorkerCluster.manager(api, clock));
+        var components = new ClusterComponents(WorkerCluster.runtime(api, clock));
         var seal = LocalPortSeal.of(settings);
         LocalPorts localPorts = components.localPorts(seal);
         return new SimulatedCluster(

@@ -1,6 +1,6 @@
 package io.leme.launcher.cluster;
 
-import io.leme.controllers.ControllerManager;
+import io.leme.controllers.ControllerRuntime;
 import io.leme.controllers.config.ControlPlaneMachine;
 import io.leme.controllers.config.GatewayFacilities;
 import io.leme.controllers.config.JoinCredentials;
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// The controllers and the scheduler for real nodes. They end with the gateway, and add nothing to
 /// its API.
-public record WorkerCluster(ControllerManager components) implements ApiExtension {
+public record WorkerCluster(ControllerRuntime components) implements ApiExtension {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerCluster.class);
     private static final long INSTALLATION_WAIT_SECONDS = 30;
 
@@ -31,13 +31,13 @@ public record WorkerCluster(ControllerManager components) implements ApiExtensio
         Clock clock = Clock.systemUTC();
         return gateway.serve(
                 clock,
-                api -> new WorkerCluster(manager(api, new ClusterClock(clock, System::nanoTime))));
+                api -> new WorkerCluster(runtime(api, new ClusterClock(clock, System::nanoTime))));
     }
 
-    static ControllerManager manager(ServedApi api, ClusterClock clock) {
+    static ControllerRuntime runtime(ServedApi api, ClusterClock clock) {
         var facilities =
                 new GatewayFacilities(api.features(), api.aggregated(), new LazyDeviceMatcher());
-        return new ControllerManager(api, api.memory(), clock, facilities);
+        return new ControllerRuntime(api, api.memory(), clock, facilities);
     }
 
     /// Returns when the token and the add-ons exist, or else after a bounded wait with a warning.

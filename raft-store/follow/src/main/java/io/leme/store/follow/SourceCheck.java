@@ -46,7 +46,7 @@ public final class SourceCheck {
     /// follower has to start without it to be promoted.
     ///
     /// @throws InvalidSettingsException if the member must not start
-    public static void beforeStart(StoreSettings store, FollowSettings follow) {
+    public static void beforeStart(StoreSettings store, FollowSettings follow, Ticker ticker) {
         Path directory = store.member().dataDirectory();
         try {
             requireOtherSockets(store.member().urls(), follow);
@@ -57,7 +57,7 @@ public final class SourceCheck {
                 throw otherData(directory);
             }
             if (!store.existing()) {
-                var pauses = new Waits(FollowThreads.SYSTEM, Ticker.SYSTEM);
+                var pauses = new Waits(FollowThreads.SYSTEM, ticker);
                 requireOneCluster(
                         store,
                         follow,

@@ -1,5 +1,6 @@
 package io.leme.store.server;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.config.AuthTokenSettings;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.MemberSettings;
@@ -37,7 +38,8 @@ public final class StartCheck {
                         .noneMatch(StartCheck::isPipe)) {
             var _ = JwtTokenProviderFactory.signed(keys);
         }
-        member.follow().ifPresent(follow -> SourceCheck.beforeStart(settings, follow));
+        member.follow()
+                .ifPresent(follow -> SourceCheck.beforeStart(settings, follow, Ticker.SYSTEM));
         try (var probe = new PortProbe(member)) {
             checkPeerUrls(settings, probe);
             probe.checkClientUrls();

@@ -30,7 +30,7 @@ import java.util.function.LongSupplier;
 
 /// The informers and timers that the components of a process share, and the start of the components
 /// for real nodes.
-public final class ControllerManager implements AutoCloseable {
+public final class ControllerRuntime implements AutoCloseable {
     private static final Duration IDLE_POLL = Duration.ofMillis(2);
 
     private final ClusterClock clock;
@@ -39,7 +39,7 @@ public final class ControllerManager implements AutoCloseable {
     private final ControllerContext root;
 
     /// @param memory in which the objects of informers count
-    public ControllerManager(
+    public ControllerRuntime(
             ApiTransport.Factory api,
             MemoryBudget memory,
             ClusterClock clock,
