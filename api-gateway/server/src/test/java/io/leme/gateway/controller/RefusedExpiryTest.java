@@ -25,8 +25,8 @@ class RefusedExpiryTest extends FailingAdmissionFixture {
 
     @Test
     void anEventHoldsUpNoOther() {
-        String event = "{'metadata':{'name':'%s'},'involvedObject':{'namespace':'default'}}";
-        List.of("a", "b").forEach(name -> create(events, event.formatted(name)));
+        String event = "{'metadata':{'name':'NAME'},'involvedObject':{'namespace':'default'}}";
+        List.of("a", "b").forEach(name -> create(events, event.replace("NAME", name)));
 
         assertThatThrownBy(new EventTtlController(admitted, TOMORROW, Duration.ofHours(1))::sweep)
                 .hasMessage("down");
@@ -37,9 +37,10 @@ class RefusedExpiryTest extends FailingAdmissionFixture {
     @Test
     void anIdentityLeaseHoldsUpNoOther() {
         String lease =
-                "{'metadata':{'name':'%s',"
+                "{'metadata':{'name':'NAME',"
                         + "'labels':{'apiserver.kubernetes.io/identity':'kube-apiserver'}}}";
-        List.of("a", "b").forEach(name -> createIn(leases, "kube-system", lease.formatted(name)));
+        List.of("a", "b")
+                .forEach(name -> createIn(leases, "kube-system", lease.replace("NAME", name)));
 
         assertThatThrownBy(new IdentityLease(admitted, "host", 6443, TOMORROW)::collectGarbage)
                 .hasMessage("down");
