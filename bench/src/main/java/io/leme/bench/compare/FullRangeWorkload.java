@@ -38,7 +38,7 @@ final class FullRangeWorkload implements Workload {
 
     @Override
     public void prepare() throws InterruptedException {
-        Workloads.fill(connections, keys);
+        Loads.putAll(connections, keys);
         RangeResponse answer =
                 KVGrpc.newBlockingStub(connections.get(0)).range(Loads.all(keys).build());
         if (answer.getKvsCount() != keys.count()) {

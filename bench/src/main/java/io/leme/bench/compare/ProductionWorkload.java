@@ -60,7 +60,7 @@ final class ProductionWorkload implements Workload {
         this.requests = new Workloads.Requests(reads ? Loads.get(connections, keys) : updates);
     }
 
-    private static KeyGenerator keys(Scenario scenario) {
+    static KeyGenerator keys(Scenario scenario) {
         int factor =
                 scenario.kind().hasRandomArrivals() ? KEYS_PER_RATE : KEYS_PER_REQUEST_IN_FLIGHT;
         int most = Math.min(MAX_KEYS, MAX_VALUES_BYTES / scenario.size());
@@ -101,13 +101,12 @@ final class ProductionWorkload implements Workload {
         }
         try (var watchers =
                 WatchLoad.withPreviousValues(connections, keys, cluster.size(), phases)) {
-            return withEvents(requests.run(pace, phases, meter).measurement(), watchers.events());
+            return withEvents(requests.run(pace, phases, meter), watchers.events());
         }
     }
 
-    private static RunResult withEvents(Measurement calls, Measurement events) {
-        RunResult result =
-                RunResult.of(events.firstFailure().map(calls::withFailure).orElse(calls));
+    static RunResult withEvents(RunResult calls, Measurement events) {
+        RunResult result = calls.withFailureOf(events);
         return events.operations() == 0
                 ? result
                 : result.with(Figure.EVENT_P50, events.latencyMillis(50))

@@ -24,6 +24,12 @@ record RunResult(long operations, Measurement measurement, Map<Figure, Double> f
         return new RunResult(operations, measurement, more);
     }
 
+    /// Adds the first failure of other requests, if they have one.
+    RunResult withFailureOf(Measurement others) {
+        Measurement both = others.firstFailure().map(measurement::withFailure).orElse(measurement);
+        return new RunResult(operations, both, figures);
+    }
+
     /// The same run with the number and rate of other operations, which happened in the same time.
     RunResult countedAs(long others) {
         return new RunResult(others, measurement, figures)

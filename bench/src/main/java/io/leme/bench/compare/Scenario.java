@@ -15,10 +15,16 @@ import java.util.stream.Stream;
 
 /// One load on a cluster of one size. Its text form is `put:3:256` (kind, members, in flight), or
 /// `watch:3:8:1000` for kinds that have a size. Under the conditions of production it is
-/// `open:2:1000:3000` (kind, round trip, load, bytes of a value).
+/// `open:2:1000:3000` (kind, round trip, load, bytes of a value), or `beside:locks`.
 ///
 /// @param load requests a second if they arrive at random times, else requests in flight
-public record Scenario(ScenarioKind kind, int members, int load, int size, int roundTripMillis) {
+public record Scenario(
+        ScenarioKind kind,
+        int members,
+        int load,
+        int size,
+        int roundTripMillis,
+        Neighbour neighbour) {
     private static final Pattern FORM =
             Pattern.compile("([a-z-]+):([135]):([1-9]\\d{0,4})(?::([1-9]\\d{0,7}))?");
 
@@ -34,6 +40,8 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
     /// Bounds the memory of the driver while a server stalls.
     private static final int MAX_OPEN_IN_FLIGHT = 10_000;
 
+    private static final int QUIET_RATE = 50;
+    private static final String BESIDE = "beside";
     private static final String ALL = "all";
     private static final int MIN_WARM_UP_IN_FLIGHT = 64;
 
@@ -66,6 +74,7 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
                     "closed:0:256:256",
                     "closed:0:64:30000",
                     "rolling-restart",
+                    BESIDE,
                     "put:3:256",
                     "put:3:1000",
                     "put:3:1",
@@ -130,6 +139,7 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
             case OPEN,
                     CLOSED,
                     READ,
+                    BESIDE,
                     ROLLING_RESTART,
                     PUT,
                     PUT_OPEN,
@@ -146,15 +156,26 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
         };
     }
 
-    /// Parses scenarios; `all` stands for the whole table.
+    /// Parses scenarios; `all` stands for the whole table, and `beside` for all neighbours.
     public static List<Scenario> parseAll(List<String> texts) {
         return texts.stream()
                 .flatMap(text -> text.equals(ALL) ? TABLE.stream() : Stream.of(text))
-                .map(Scenario::parse)
+                .flatMap(text ->
+                        text.equals(BESIDE)
+                                ? Stream.of(Neighbour.values()).map(Scenario::beside)
+                                : Stream.of(parse(text)))
                 .toList();
     }
 
+    private static Scenario beside(Neighbour neighbour) {
+        ScenarioKind kind = ScenarioKind.BESIDE;
+        return new Scenario(kind, PRODUCTION_MEMBERS, QUIET_RATE, kind.defaultSize(), 0, neighbour);
+    }
+
     static Scenario parse(String text) {
+        if (text.startsWith(BESIDE + ":")) {
+            return beside(Neighbour.of(text.substring(BESIDE.length() + 1)));
+        }
         boolean production =
                 ScenarioKind.of(text.split(":", 2)[0])
                         .filter(ScenarioKind::isProduction)
@@ -180,7 +201,8 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
                 production ? PRODUCTION_MEMBERS : first,
                 Integer.parseInt(form.group(3)),
                 size.map(Integer::valueOf).orElse(kind.get().defaultSize()),
-                production ? first : 0);
+                production ? first : 0,
+                Neighbour.NOBODY);
     }
 
     private static Optional<String> sizeOf(Matcher form) {
@@ -196,7 +218,7 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
 
     public String title() {
         List<String> words = new ArrayList<>();
-        words.add(kind.word());
+        words.add(kind.word() + (kind == ScenarioKind.BESIDE ? " " + neighbour.word() : ""));
         words.add(members + (members == 1 ? " member" : " members"));
         if (kind.isProduction()) {
             words.add("round trip " + roundTripMillis + " ms");

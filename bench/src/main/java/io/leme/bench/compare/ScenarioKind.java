@@ -14,6 +14,9 @@ public enum ScenarioKind {
     /// Linearizable reads of one key, at random times.
     READ("read", "bytes", 3000, ClusterLifetime.SEVERAL_SCENARIOS, false),
 
+    /// Both [#OPEN] and [#READ] at a low rate, beside a [Neighbour].
+    BESIDE("beside", "bytes", 1000, ClusterLifetime.SEVERAL_SCENARIOS, false),
+
     /// Updates at random times while the members are stopped and started, one after the other.
     ROLLING_RESTART("rolling-restart", "bytes", 3000, ClusterLifetime.SEVERAL_SCENARIOS, false),
 

@@ -5,7 +5,6 @@ import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.compare.LeaderChangeWorkload.LeaderKills;
 import io.leme.bench.compare.LeaderChangeWorkload.LeaderTransfers;
 import io.leme.bench.load.Connections;
-import io.leme.bench.load.FixedCountRun;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
@@ -31,7 +30,6 @@ final class Workloads {
     private static final int GET_KEYS = 10_000;
     private static final int VALUE_BYTES = 256;
     private static final int COUNT_VALUE_BYTES = 64;
-    private static final int FILLING_IN_FLIGHT = 16;
 
     private Workloads() {}
 
@@ -47,6 +45,7 @@ final class Workloads {
         return switch (scenario.kind()) {
             case OPEN, CLOSED, READ, ROLLING_RESTART ->
                     new ProductionWorkload(scenario, cluster, connections, progress);
+            case BESIDE -> new NeighbourWorkload(scenario, cluster, connections);
             case PUT, PUT_OPEN -> new Requests(Loads.put(connections, keys));
             case TXN ->
                     new Requests(
@@ -89,13 +88,6 @@ final class Workloads {
         };
     }
 
-    /// Puts every key once.
-    static void fill(Connections connections, KeyGenerator keys) throws InterruptedException {
-        int requests = Math.ceilDiv(keys.count(), Loads.PUTS_PER_TXN);
-        FixedCountRun.of(Loads.fill(connections, keys), requests, FILLING_IN_FLIGHT)
-                .require("filling the store");
-    }
-
     /// One load. Each run continues after the keys of the previous one, so that it does not repeat
     /// them.
     record Requests(Load load, AtomicLong sequence) implements Workload {
@@ -118,7 +110,7 @@ final class Workloads {
             implements Workload {
         @Override
         public void prepare() throws InterruptedException {
-            fill(connections, keys);
+            Loads.putAll(connections, keys);
         }
 
         @Override

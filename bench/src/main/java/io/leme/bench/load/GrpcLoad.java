@@ -22,7 +22,7 @@ public record GrpcLoad(Connections connections, Caller caller) implements Load {
     }
 
     /// @param reader checks a response; an exception makes the request a failed one
-    static <Q, A> Load of(
+    public static <Q, A> Load of(
             Connections connections,
             MethodDescriptor<Q, A> method,
             LongFunction<Q> requests,

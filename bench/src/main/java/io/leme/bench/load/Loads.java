@@ -13,12 +13,15 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /// Creates the loads of KV requests.
 public final class Loads {
     /// Below etcd's limit of 128 operations.
     public static final int PUTS_PER_TXN = 100;
+
+    private static final int FILLING_IN_FLIGHT = 16;
 
     private Loads() {}
 
@@ -48,6 +51,14 @@ public final class Loads {
                             keys,
                             LongStream.range(first, Math.min(keys.count(), first + PUTS_PER_TXN)));
                 });
+    }
+
+    /// Sends all requests of [#fill], and waits for them.
+    public static void putAll(Connections connections, KeyGenerator keys)
+            throws InterruptedException {
+        int requests = Math.ceilDiv(keys.count(), PUTS_PER_TXN);
+        FixedCountRun.of(fill(connections, keys), requests, FILLING_IN_FLIGHT)
+                .require("filling the store");
     }
 
     /// Puts 100 keys that are far apart in each transaction. All requests together put no key
@@ -174,7 +185,15 @@ public final class Loads {
         return ByteString.copyFrom(end);
     }
 
-    static PutRequest putRequest(ByteString key, ByteString value) {
+    /// Calls whose responses are received and not parsed.
+    public static <Q, A> GrpcLoad.Caller unparsed(
+            MethodDescriptor<Q, A> method, LongFunction<Q> requests) {
+        var sizes = ResponseSizeMarshaller.of(method);
+        return (channel, sequence, done) ->
+                GrpcLoad.send(channel, sizes, requests.apply(sequence), _ -> {}, done);
+    }
+
+    public static PutRequest putRequest(ByteString key, ByteString value) {
         return PutRequest.newBuilder().setKey(key).setValue(value).build();
     }
 
