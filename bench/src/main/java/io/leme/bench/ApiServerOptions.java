@@ -89,6 +89,7 @@ record ApiServerOptions(CommandLine line) implements BenchCommand {
             case ServerSource.Running running -> running.server().endpoint().url().toString();
             case ServerSource.Shell shell -> shell.endpoint().url().toString();
             case ServerSource.Up _ -> "leme up" + options;
+            case ServerSource.Release release -> release.launcher() + " up" + options;
             case ServerSource.Gateway _ -> "leme gateway" + options;
         };
     }

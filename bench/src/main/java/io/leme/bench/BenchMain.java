@@ -42,6 +42,7 @@ public final class BenchMain {
             case "bench train" -> new StoreTraining(new LoadCommands(line)).run();
             case "bench compare" -> new CompareCommand(line).run();
             case "bench cost" -> new StoreBenchmarks(line).cost();
+            case "bench growth" -> new GrowthCommand(line).run();
             case "bench archive" -> new StoreBenchmarks(line).archive();
             case "bench follow" -> new StoreBenchmarks(line).follow();
             case "bench gateway" -> new GatewayCommand(line).run();

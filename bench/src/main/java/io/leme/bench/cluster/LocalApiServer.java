@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -44,17 +45,22 @@ public final class LocalApiServer implements ApiServer {
     /// Starts `leme up` in a temporary directory below `parent`, and waits until it is ready.
     public static LocalApiServer up(Path parent, List<String> javaOptions, String... flags)
             throws IOException, InterruptedException {
+        return upOf(ServerProgram.lemeUpCommand(javaOptions), parent, flags);
+    }
+
+    static LocalApiServer upOf(List<String> up, Path parent, String... flags)
+            throws IOException, InterruptedException {
         return Startup.run(closer -> {
             Path home = closer.add(DataDirectory.create(parent)).path().resolve("up");
-            return new LocalApiServer(upCommand(javaOptions, flags), home, closer).awaitReady();
+            return new LocalApiServer(upCommand(up, flags), home, closer).awaitReady();
         });
     }
 
     /// Like [#up], with a data directory that is kept.
     public static LocalApiServer upIn(Path home, List<String> javaOptions, String... flags)
             throws IOException, InterruptedException {
-        return Startup.run(closer ->
-                new LocalApiServer(upCommand(javaOptions, flags), home, closer).awaitReady());
+        List<String> command = upCommand(ServerProgram.lemeUpCommand(javaOptions), flags);
+        return Startup.run(closer -> new LocalApiServer(command, home, closer).awaitReady());
     }
 
     /// Like [#up], with `leme gateway` and a store of one member in a second process.
@@ -84,8 +90,8 @@ public final class LocalApiServer implements ApiServer {
         return new LocalApiServer(command, home, new Closer());
     }
 
-    private static List<String> upCommand(List<String> javaOptions, String... flags) {
-        var command = ServerProgram.lemeUpCommand(javaOptions);
+    private static List<String> upCommand(List<String> up, String... flags) {
+        var command = new ArrayList<>(up);
         command.addAll(List.of("--secure-port=0", "--client-port=0", "--peer-port=0"));
         command.add("--exit-on-stdin-close");
         command.addAll(List.of(flags));

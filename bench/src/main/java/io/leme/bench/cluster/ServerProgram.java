@@ -52,9 +52,13 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
     ///
     /// @param launcher its program `leme`
     public static ServerProgram lemeOf(Path launcher, List<String> javaOptions) {
-        String options = "LEME_JAVA_OPTS=" + String.join(" ", javaOptions);
         return new ServerProgram(
-                "earlier leme", Kind.STORE, List.of("env", options, launcher.toString(), "store"));
+                "earlier leme", Kind.STORE, releaseCommand(launcher, javaOptions, "store"));
+    }
+
+    static List<String> releaseCommand(Path launcher, List<String> javaOptions, String command) {
+        String options = "LEME_JAVA_OPTS=" + String.join(" ", javaOptions);
+        return List.of("env", options, launcher.toString(), command);
     }
 
     /// The command `leme snapshot`.

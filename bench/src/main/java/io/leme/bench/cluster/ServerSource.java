@@ -10,6 +10,9 @@ import java.util.List;
 public sealed interface ServerSource {
     record Up(Path parent, List<String> javaOptions) implements ServerSource {}
 
+    /// `leme up` of another release.
+    record Release(Path launcher, Path parent, List<String> javaOptions) implements ServerSource {}
+
     record Gateway(Path parent, List<String> javaOptions, ServerProgram store)
             implements ServerSource {}
 
@@ -21,6 +24,10 @@ public sealed interface ServerSource {
     default ApiServer open() throws IOException, InterruptedException {
         return switch (this) {
             case Up up -> LocalApiServer.up(up.parent, up.javaOptions);
+            case Release each ->
+                    LocalApiServer.upOf(
+                            ServerProgram.releaseCommand(each.launcher, each.javaOptions, "up"),
+                            each.parent);
             case Gateway each ->
                     LocalApiServer.withStore(each.parent, each.javaOptions, each.store);
             case Shell shell ->

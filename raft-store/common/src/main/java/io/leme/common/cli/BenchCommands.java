@@ -50,6 +50,8 @@ public final class BenchCommands {
             Scenarios with network delay are KIND:ROUND_TRIP_MS:LOAD[:VALUE_BYTES]. LOAD is
             requests per second for open, read and rolling-restart, and requests in flight
             for closed. `rolling-restart` alone means rolling-restart:2:1000:3000.
+            beside:JOB measures a quiet client beside a heavy one. JOB is nobody, queue,
+            oldest, locks, names, large-puts or resumes; `beside` alone means all of them.
             Other scenarios are KIND:MEMBERS:IN_FLIGHT[:SIZE], where KIND is put, put-open,
             txn, get, range, range-stream, count, watch, watch-in-turn, watchers, catch-up,
             stalled-watch, keep-alive, large, failover, move-leader, start or cold.
@@ -75,6 +77,25 @@ public final class BenchCommands {
             $ leme bench cost --value-sizes 300,3000
             --puts N = 800  Puts for each size and member.
             --value-sizes LIST = 3000,30000  Sizes of the values in bytes.
+            """;
+
+    private static final String GROWTH =
+            """
+            Times each operation at a size N and at 10 N. Ten times the bystanders may take
+            1.5 times as long, and ten times the work 12 times. Exits with 1 if Leme exceeds
+            a bound or gives a wrong answer.
+            $ leme bench growth --rows deleted-keys,snapshot --etcd ./etcd
+            * --rows LIST  Any of put, watch, other-watches, catch-up, prev-kv, deleted-keys,
+                descending, old-count, range-after-write, lease-listing, snapshot,
+                delete-prefix, label-watches, namespace, definitions (default: all).
+            * --scale N = 100  Percentage of each row's usual N.
+            * --duration DURATION = 2s  Least time for which a row is measured.
+            --rounds N = 5  Least number of measurements at each size.
+            --warm-up DURATION = 2s  Unmeasured rounds before those.
+            * --etcd PROGRAM  Also measure this etcd binary.
+            --earlier PROGRAM  Also measure an earlier release, given by its `leme` script.
+            --kubeconfig FILE  Also measure this API server, which needs a namespace controller.
+            --start-with COMMAND  Shell command that runs it and its store in an empty directory.
             """;
 
     private static final String ARCHIVE =
@@ -386,6 +407,8 @@ public final class BenchCommands {
                             "bench compare", "Compare the store with etcd", COMPARE + SERVERS),
                     new CommandSpec(
                             "bench cost", "Count the resources used per put", COST + SERVERS),
+                    new CommandSpec(
+                            "bench growth", "Test how costs grow with size", GROWTH + SERVERS),
                     new CommandSpec(
                             "bench archive", "Measure the archive's lag", ARCHIVE + TEMP_DIR),
                     new CommandSpec(

@@ -1,0 +1,352 @@
+package io.leme.bench.growth;
+
+import static io.leme.bench.growth.GrowthRow.Scaling.BYSTANDERS;
+import static io.leme.bench.growth.GrowthRow.Scaling.WORK;
+import static io.leme.bench.growth.TimedOperation.check;
+import static io.leme.bench.growth.TimedOperation.checkCount;
+import static io.leme.bench.growth.TimedOperation.time;
+
+import com.google.protobuf.ByteString;
+import io.leme.bench.cluster.DataDirectory;
+import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.ServerProgram;
+import io.leme.bench.load.Connections;
+import io.leme.bench.load.FixedCountRun;
+import io.leme.bench.load.GrpcLoad;
+import io.leme.bench.load.KeyGenerator;
+import io.leme.bench.load.Load;
+import io.leme.bench.load.Loads;
+import io.leme.bench.load.WatchLoad;
+import io.leme.bench.load.WatchResponseParser;
+import io.leme.bench.load.WatchStreams;
+import io.leme.common.lifecycle.Closer;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.LeaseGrantRequest;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseLeasesRequest;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.SnapshotRequest;
+import io.leme.wire.rpc.WatchCreateRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The rows of a store, each on a cluster of one member.
+public final class StoreGrowth {
+    public static final List<GrowthRow<StoreGrowth>> ROWS =
+            List.of(
+                    new GrowthRow<>("put", BYSTANDERS, 20_000, "keys", StoreGrowth::put),
+                    new GrowthRow<>("watch", WORK, 200, "watchers", StoreGrowth::watch),
+                    new GrowthRow<>(
+                            "other-watches",
+                            BYSTANDERS,
+                            2000,
+                            "watchers",
+                            StoreGrowth::otherWatches),
+                    new GrowthRow<>("catch-up", WORK, 1000, "watchers", StoreGrowth::catchUp),
+                    new GrowthRow<>("prev-kv", BYSTANDERS, 5000, "bytes", StoreGrowth::prevKv),
+                    new GrowthRow<>(
+                            "deleted-keys", BYSTANDERS, 10_000, "keys", StoreGrowth::deletedKeys),
+                    new GrowthRow<>(
+                            "descending", BYSTANDERS, 10_000, "keys", StoreGrowth::descending),
+                    new GrowthRow<>("old-count", BYSTANDERS, 10_000, "keys", StoreGrowth::oldCount),
+                    new GrowthRow<>(
+                            "range-after-write",
+                            BYSTANDERS,
+                            3000,
+                            "keys",
+                            StoreGrowth::rangeAfterWrite),
+                    new GrowthRow<>(
+                            "lease-listing", BYSTANDERS, 3000, "leases", StoreGrowth::leaseListing),
+                    new GrowthRow<>("snapshot", WORK, 5000, "keys", StoreGrowth::snapshot),
+                    new GrowthRow<>(
+                            "delete-prefix", WORK, 1500, "keys", StoreGrowth::deletePrefix));
+
+    private static final String PREFIX = "growth/";
+    private static final KeyGenerator FEW_KEYS = new KeyGenerator(PREFIX, 100, 100);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /// Puts are concurrent, because the sync of a lone one would hide its other costs.
+    private static final int IN_FLIGHT = 64;
+
+    private static final int PUTS = 500;
+    private static final int FEW_PUTS = 20;
+
+    private final Connections connections;
+    private final Closer closer;
+
+    private StoreGrowth(Connections connections, Closer closer) {
+        this.connections = connections;
+        this.closer = closer;
+    }
+
+    /// Runs a program in temporary directories below `parent`.
+    public static GrowthRun.Contender<StoreGrowth> contender(ServerProgram program, Path parent) {
+        ServerProgram roomy = program.with("--quota-backend-bytes=" + (8L << 30));
+        return new GrowthRun.Contender<>(
+                program.title(),
+                false,
+                closer -> {
+                    Path data = closer.add(DataDirectory.create(parent)).path();
+                    var cluster =
+                            closer.add(
+                                    LocalCluster.start(roomy, 1, data, LocalCluster.Network.PLAIN));
+                    closer.add("member", () -> cluster.kill(0));
+                    return new StoreGrowth(
+                            closer.add(Connections.open(cluster.target(), 2)), closer);
+                });
+    }
+
+    private TimedOperation put(int size) throws InterruptedException {
+        Load puts = Loads.put(connections, fill(size, 100));
+        return () -> {
+            long before = revision();
+            Load next = new GrpcLoad(connections, (_, i, done) -> puts.start(0, before + i, done));
+            long nanos = time(() -> send(next, PUTS));
+            checkCount("revisions", revision() - before, PUTS);
+            return nanos;
+        };
+    }
+
+    private TimedOperation watch(int size) throws InterruptedException {
+        return putsWithEvents(FEW_PUTS, size, size, _ -> WatchLoad.ofPrefix(FEW_KEYS).build());
+    }
+
+    private TimedOperation otherWatches(int size) throws InterruptedException {
+        return putsWithEvents(
+                PUTS,
+                size + 1,
+                1,
+                i -> (i == 0 ? WatchLoad.ofPrefix(FEW_KEYS) : otherWatch(i)).build());
+    }
+
+    private TimedOperation putsWithEvents(
+            int puts, int watchers, int matching, IntFunction<WatchCreateRequest> requests)
+            throws InterruptedException {
+        var events = new EventCount();
+        closer.add(WatchStreams.watch(connections, watchers, requests, events));
+        return () ->
+                time(() -> {
+                    send(Loads.put(connections, FEW_KEYS), puts);
+                    events.take(puts * matching);
+                });
+    }
+
+    /// Its prefix lies among the written keys, and contains none.
+    private static WatchCreateRequest.Builder otherWatch(int number) {
+        String prefix = FEW_KEYS.key(number).toStringUtf8() + "/" + number + "/";
+        return WatchLoad.ofPrefix(new KeyGenerator(prefix, 1, 0));
+    }
+
+    /// The history grows with the watchers, so that a scan for each group of them is quadratic.
+    private TimedOperation catchUp(int size) throws InterruptedException {
+        int keysPerWatcher = 5;
+        KeyGenerator keys = fill(keysPerWatcher * size, 1000);
+        var request = WatchCreateRequest.newBuilder().setStartRevision(1);
+        return () ->
+                time(() -> {
+                    var events = new EventCount();
+                    try (var _ =
+                            WatchStreams.watch(
+                                    connections,
+                                    size,
+                                    i -> request.setKey(keys.at(keysPerWatcher * i)).build(),
+                                    events)) {
+                        events.take(size);
+                    }
+                });
+    }
+
+    /// The size is that of the overwritten values, which no watcher has asked for.
+    private TimedOperation prevKv(int size) throws InterruptedException {
+        var events = new EventCount();
+        closer.add(
+                WatchStreams.watch(
+                        connections, 1, i -> otherWatch(i).setPrevKv(true).build(), events));
+        Load large = Loads.put(connections, KeyGenerator.ofObjects(PREFIX, FEW_KEYS.count(), size));
+        return () -> {
+            send(large, FEW_KEYS.count());
+            long nanos = time(() -> Loads.putAll(connections, FEW_KEYS));
+            var first = kv().range(Loads.all(FEW_KEYS).setLimit(1).build()).getKvsList();
+            check(
+                    first.stream().anyMatch(kv -> kv.getValue().equals(FEW_KEYS.value(0))),
+                    "a value was not overwritten");
+            events.take(0);
+            return nanos;
+        };
+    }
+
+    /// Compacts half of the deleted keys, because a store may be slow in either state.
+    private TimedOperation deletedKeys(int size) throws InterruptedException {
+        KeyGenerator keys = fill(size + 1, 20);
+        delete(keys, 0, size / 2);
+        delete(keys, size / 2, size);
+        var _ =
+                kv().compact(
+                                CompactionRequest.newBuilder()
+                                        .setRevision(revision() - 1)
+                                        .setPhysical(true)
+                                        .build());
+        return range(Loads.all(keys).setLimit(1), 1, List.of(keys.at(size)));
+    }
+
+    private TimedOperation descending(int size) throws InterruptedException {
+        KeyGenerator keys = fill(size, 100);
+        var last = IntStream.rangeClosed(1, 10).mapToObj(i -> keys.at(size - i)).toList();
+        var request = Loads.all(keys).setSortOrder(RangeRequest.SortOrder.DESCEND);
+        return range(request.setLimit(last.size()), size, last);
+    }
+
+    private TimedOperation oldCount(int size) throws InterruptedException {
+        KeyGenerator keys = fill(size, 100);
+        var request = Loads.all(keys).setCountOnly(true).setRevision(revision());
+        send(Loads.put(connections, keys), 50);
+        delete(keys, 0, 50);
+        return range(request, size, List.of());
+    }
+
+    private TimedOperation rangeAfterWrite(int size) throws InterruptedException {
+        KeyGenerator keys = fill(size, 20);
+        var first = range(Loads.all(keys).setRangeEnd(keys.at(1)), 1, List.of(keys.at(0)));
+        return () -> {
+            send(Loads.put(connections, keys), 1);
+            return first.nanos();
+        };
+    }
+
+    private TimedOperation leaseListing(int size) throws InterruptedException {
+        send(
+                GrpcLoad.of(
+                        connections,
+                        LeaseGrpc.getLeaseGrantMethod(),
+                        i -> LeaseGrantRequest.newBuilder().setID(i + 1).setTTL(86_400).build()),
+                size);
+        var put = PutRequest.newBuilder().setKey(FEW_KEYS.at(0)).setLease(1).build();
+        Load puts = GrpcLoad.of(connections, KVGrpc.getPutMethod(), _ -> put);
+        var lister = closer.add(Executors.newSingleThreadExecutor());
+        return () -> {
+            var done = new AtomicBoolean();
+            var listing = CompletableFuture.runAsync(() -> listLeases(size, done), lister);
+            try {
+                return time(() -> FixedCountRun.of(puts, FEW_PUTS, 1).require("a put"));
+            } finally {
+                done.set(true);
+                listing.join();
+            }
+        };
+    }
+
+    private void listLeases(int count, AtomicBoolean done) {
+        var leases = LeaseGrpc.newBlockingStub(connections.get(1)).withDeadlineAfter(TIMEOUT);
+        do {
+            var all = leases.leaseLeases(LeaseLeasesRequest.getDefaultInstance());
+            checkCount("leases", all.getLeasesCount(), count);
+        } while (!done.get());
+    }
+
+    private TimedOperation snapshot(int size) throws InterruptedException {
+        int valueBytes = 1000;
+        var _ = fill(size, valueBytes);
+        var bytes = new AtomicLong();
+        Load snapshots =
+                GrpcLoad.of(
+                        connections,
+                        MaintenanceGrpc.getSnapshotMethod(),
+                        _ -> SnapshotRequest.getDefaultInstance(),
+                        part -> bytes.addAndGet(part.getBlob().size()));
+        return () ->
+                time(() -> {
+                    send(snapshots, 1);
+                    check(
+                            bytes.getAndSet(0) > (long) size * valueBytes / 2,
+                            "a snapshot is too small");
+                });
+    }
+
+    private TimedOperation deletePrefix(int size) {
+        var keys = KeyGenerator.withDifferentValues(PREFIX, size, 10_000);
+        return () -> {
+            Loads.putAll(connections, keys);
+            long nanos = time(() -> delete(keys, 0, size));
+            var _ = range(Loads.all(keys), 0, List.of()).nanos();
+            return nanos;
+        };
+    }
+
+    private KeyGenerator fill(int count, int valueBytes) throws InterruptedException {
+        var keys = KeyGenerator.withDifferentValues(PREFIX, count, valueBytes);
+        Loads.putAll(connections, keys);
+        return keys;
+    }
+
+    private TimedOperation range(RangeRequest.Builder request, int count, List<ByteString> keys) {
+        return () ->
+                time(() -> {
+                    RangeResponse answer = kv().range(request.build());
+                    checkCount("keys", answer.getCount(), count);
+                    var found = answer.getKvsList().stream().map(kv -> kv.getKey()).toList();
+                    check(found.equals(keys), "a range has the wrong keys");
+                });
+    }
+
+    private void delete(KeyGenerator keys, int from, int end) {
+        var request =
+                DeleteRangeRequest.newBuilder().setKey(keys.at(from)).setRangeEnd(keys.at(end));
+        checkCount("deleted keys", kv().deleteRange(request.build()).getDeleted(), end - from);
+    }
+
+    private static void send(Load load, int count) throws InterruptedException {
+        FixedCountRun.of(load, count, IN_FLIGHT).require("a request");
+    }
+
+    private long revision() {
+        return connections.revision(TIMEOUT);
+    }
+
+    private KVGrpc.KVBlockingStub kv() {
+        return KVGrpc.newBlockingStub(connections.get(0)).withDeadlineAfter(TIMEOUT);
+    }
+
+    private static final class EventCount implements WatchStreams.Listener {
+        private final AtomicLong surplus = new AtomicLong();
+        private final Semaphore complete = new Semaphore(0);
+        private volatile @Nullable Throwable failure;
+
+        /// Waits for exactly this many further events.
+        void take(int count) throws InterruptedException {
+            if (surplus.addAndGet(-count) < 0) {
+                var _ = complete.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            }
+            check(failure == null, "a watch failed: " + failure);
+            checkCount("events", count + surplus.get(), count);
+        }
+
+        @Override
+        public void received(int stream, WatchResponseParser parser) {
+            long before = surplus.getAndAdd(parser.events());
+            if (before < 0 && before + parser.events() >= 0) {
+                complete.release();
+            }
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            failure = cause;
+            complete.release();
+        }
+    }
+}
