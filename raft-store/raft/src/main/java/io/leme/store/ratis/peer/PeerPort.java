@@ -38,6 +38,7 @@ public final class PeerPort implements AutoCloseable {
     private final FollowerCommit commits = new FollowerCommit();
     private volatile @Nullable StreamService methods;
     private volatile @Nullable PeerSockets sockets;
+    private volatile @Nullable AppendSerializer serializer;
 
     public PeerPort(
             RatisSettings settings,
@@ -73,6 +74,7 @@ public final class PeerPort implements AutoCloseable {
         var turns =
                 new AppendSerializer(
                         division, LogWriteQueue::size, LogWriteQueue::isHalfFull, loop.ticker());
+        serializer = turns;
         var raft = new RaftService(division, filter, turns);
         var appends =
                 new AppendService(
@@ -123,5 +125,6 @@ public final class PeerPort implements AutoCloseable {
     @Override
     public void close() {
         Optional.ofNullable(sockets).ifPresent(PeerSockets::close);
+        Optional.ofNullable(serializer).ifPresent(AppendSerializer::close);
     }
 }

@@ -1,7 +1,10 @@
 package io.leme.store.ratis.replication;
 
 import io.leme.store.base.Ticker;
+import io.leme.store.error.GrpcCode;
+import io.leme.store.ratis.transport.StreamException;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -45,6 +48,7 @@ public final class AppendSerializer {
     private final Predicate<RaftLog> lacksRoom;
     private final ReentrantLock turn = new ReentrantLock();
     private final RaftServer.Division division;
+    private volatile boolean closed;
 
     /// @param queuedWrites number of writes and truncations of a log that have not begun
     /// @param lacksRoom whether a message may not fit into the queue of these
@@ -113,6 +117,19 @@ public final class AppendSerializer {
         turn.unlock();
     }
 
+    /// Waits for the turn in progress, and refuses those that wait or come later. They run on
+    /// threads that Ratis does not know, and would write its files after it has closed.
+    public void close() {
+        closed = true;
+        try {
+            if (turn.tryLock(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+                turn.unlock();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     /// Whether this member appends entries without ending another role first.
     private boolean isFollower() {
         RaftPeerRole role = division.getInfo().getCurrentRole();
@@ -138,12 +155,15 @@ public final class AppendSerializer {
 
     private void awaitEnd(BooleanSupplier writing) {
         long until = ticker.nanos() + TIMEOUT.toNanos();
-        while (writing.getAsBoolean()) {
+        while (!closed && writing.getAsBoolean()) {
             if (ticker.nanos() > until) {
                 throw new IllegalStateException(
                         "entries that came before are not on disk after " + TIMEOUT);
             }
             LockSupport.parkNanos(POLL.toNanos());
+        }
+        if (closed) {
+            throw new StreamException(GrpcCode.UNAVAILABLE, "this member is stopping");
         }
     }
 }

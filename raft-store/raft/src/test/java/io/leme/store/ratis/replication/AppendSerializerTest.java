@@ -166,6 +166,21 @@ class AppendSerializerTest {
         assertThat(next().on).isNotEqualTo(Thread.currentThread());
     }
 
+    @Test
+    void closingWaitsForTheCallInProgressAndRefusesLaterOnes() throws InterruptedException {
+        connect(RaftPeerRole.FOLLOWER);
+        turns.beginVote();
+
+        Thread closing = Thread.ofPlatform().start(turns::close);
+
+        assertThat(closing.join(Duration.ofMillis(50))).isFalse();
+        turns.endVote();
+        closing.join();
+        assertThatThrownBy(turns::beginVote).hasMessageContaining("stopping");
+        assertThatThrownBy(() -> turns.waitAndAppend(entry(8), () -> {}))
+                .hasMessageContaining("stopping");
+    }
+
     /// Open until the vote is given, on a thread of its own.
     private CountDownLatch vote() {
         CountDownLatch voted = new CountDownLatch(1);
