@@ -80,6 +80,16 @@ final class IntervalTree<V> {
         visit(root, key, visitor);
     }
 
+    /// Whether any range contains `key`. If a range on the left ends above the key and does not
+    /// contain it, it begins above it, as do all on the right. So one path is enough.
+    boolean covers(Bytes key) {
+        Node<V> node = root;
+        while (node != null && !node.range.contains(key)) {
+            node = node.left == null || isAbove(key, node.left) ? node.right : node.left;
+        }
+        return node != null;
+    }
+
     void visitAll(Consumer<V> visitor) {
         visitAll(root, visitor);
     }

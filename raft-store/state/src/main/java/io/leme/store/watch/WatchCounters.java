@@ -16,6 +16,7 @@ final class WatchCounters {
 
     final AtomicInteger watchers = new AtomicInteger();
     final AtomicInteger withPrevious = new AtomicInteger();
+    final PreviousValueRanges previousValues = new PreviousValueRanges();
     final AtomicInteger unsynced = new AtomicInteger();
     final AtomicInteger streams = new AtomicInteger();
     private final AtomicInteger backlogged = new AtomicInteger();
@@ -29,6 +30,7 @@ final class WatchCounters {
     void countSelection(EventSelection selection, int added) {
         if (selection.withPrevious()) {
             withPrevious.addAndGet(added);
+            previousValues.count(selection.range(), added);
         }
     }
 

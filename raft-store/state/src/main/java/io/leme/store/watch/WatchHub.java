@@ -1,5 +1,6 @@
 package io.leme.store.watch;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Usage;
 import io.leme.store.command.VersionedKeyValue;
@@ -142,6 +143,11 @@ public final class WatchHub implements AutoCloseable {
     /// Whether a watcher has asked for previous values.
     public boolean needsPreviousValues() {
         return counters.withPrevious.get() > 0;
+    }
+
+    /// Whether a watcher of `key` may have asked for previous values. Never blocks.
+    public boolean needsPreviousValue(Bytes key) {
+        return needsPreviousValues() && counters.previousValues.mayContain(key);
     }
 
     /// The number of watchers that got events in the last round, without those that do not read.
