@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -44,7 +45,7 @@ public final class LeaseClock {
     private final Duration electionTimeout;
     private final BooleanSupplier inGrace;
     private final Expiry expiry;
-    private final Map<Long, TimedLease> leases = new HashMap<>();
+    private Map<Long, TimedLease> leases = new ConcurrentHashMap<>();
     private final PriorityQueue<TimedLease> deadlines =
             new PriorityQueue<>(Comparator.comparingLong(lease -> lease.checkAt));
 
@@ -82,7 +83,7 @@ public final class LeaseClock {
         /// 0 once it is used or outdated.
         long importedSeconds;
 
-        long deadline;
+        volatile long deadline;
 
         /// Its place in `deadlines`, which must not change while it is there.
         long checkAt;
@@ -137,7 +138,8 @@ public final class LeaseClock {
     /// @param source passes on the leases one by one, because a list of all may not fit the heap
     public void replaced(Consumer<Consumer<Lease>> source) {
         synchronized (this) {
-            leases.clear();
+            // A list that is being made keeps the old leases.
+            leases = new ConcurrentHashMap<>();
             deadlines.clear();
             source.accept(this::add);
         }
@@ -224,13 +226,20 @@ public final class LeaseClock {
                 new TimeToLive(lease.ttlSeconds, TimeUnit.NANOSECONDS.toSeconds(remaining)));
     }
 
-    /// The ids of all leases, sorted by deadline.
-    public synchronized List<Long> ids() {
-        return leases.values().stream()
-                .sorted(
-                        Comparator.<TimedLease>comparingLong(lease -> lease.deadline)
-                                .thenComparingLong(lease -> lease.id))
-                .map(lease -> lease.id)
+    /// The ids of all leases, sorted by deadline. It reads them without the lock, because apply and
+    /// renewals need that. A lease that is granted or revoked meanwhile may or may not be listed.
+    public List<Long> ids() {
+        record Listed(long deadline, long id) {}
+        Map<Long, TimedLease> current;
+        synchronized (this) {
+            current = leases;
+        }
+        return current.values().stream()
+                .map(lease -> new Listed(lease.deadline, lease.id))
+                .sorted(Comparator.comparingLong(Listed::deadline).thenComparingLong(Listed::id))
+                .map(Listed::id)
+                // An id that is granted again meanwhile may be met twice.
+                .distinct()
                 .toList();
     }
 
