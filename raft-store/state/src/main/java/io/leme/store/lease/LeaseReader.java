@@ -9,6 +9,7 @@ import io.leme.store.storage.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Reads leases and the keys attached to them.
@@ -42,14 +43,21 @@ public final class LeaseReader {
     /// The keys attached to a lease, in key order.
     public List<Bytes> keys(long id) {
         List<Bytes> keys = new ArrayList<>();
-        try (Cursor cursor = rows.cursor(Table.LEASE_KEYS, leaseKey(id), afterAllOf(id))) {
-            while (cursor.next()) {
+        forEachKey(id, Bytes.EMPTY, keys::add);
+        return keys;
+    }
+
+    /// Visits the attached keys from `from` on, in key order, until `visitor` returns false.
+    public void forEachKey(long id, Bytes from, Predicate<Bytes> visitor) {
+        try (Cursor cursor =
+                rows.cursor(Table.LEASE_KEYS, attachmentKey(id, from), afterAllOf(id))) {
+            boolean more = true;
+            while (more && cursor.next()) {
                 var row = new ByteInput(cursor.key());
                 row.fixed64();
-                keys.add(row.rest());
+                more = visitor.test(row.rest());
             }
         }
-        return keys;
     }
 
     static Bytes leaseKey(long id) {
