@@ -28,8 +28,16 @@ public interface Backend extends Reader, AutoCloseable {
 
     Snapshot snapshot();
 
+    @Override
+    default Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
+        try (Snapshot now = snapshot()) {
+            return now.reverseCursor(table, from, until);
+        }
+    }
+
     /// Waits until the underlying engine holds everything that was written before the call, and
     /// returns it. For background work that changes only rows that no log entry changes any more.
+    /// The cursors of this backend may miss a row that such work adds under a new key.
     Backend drainToEngine();
 
     /// Makes everything durable that was written before the call, atomically across all tables.

@@ -31,7 +31,7 @@ public final class CancellableReader implements Reader {
     }
 
     @Override
-    public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+    public Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
         return new CancellableCursor(rows.reverseCursor(table, from, until));
     }
 
@@ -62,6 +62,11 @@ public final class CancellableReader implements Reader {
         @Override
         public ByteBuffer value() {
             return cursor.value();
+        }
+
+        @Override
+        public ByteBuffer valuePrefix(int bytes) {
+            return cursor.valuePrefix(bytes);
         }
 
         @Override

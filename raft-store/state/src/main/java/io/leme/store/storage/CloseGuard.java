@@ -27,6 +27,14 @@ public final class CloseGuard {
         users++;
     }
 
+    /// Enters on behalf of a user that is inside, even while [#close] waits for that user.
+    public synchronized void enterAgain() {
+        if (users == 0) {
+            throw new IllegalStateException(name + " is not in use");
+        }
+        users++;
+    }
+
     /// Returns false when closed.
     public synchronized boolean tryEnter() {
         if (!closed) {

@@ -9,10 +9,21 @@ public interface Cursor extends AutoCloseable {
     boolean next();
 
     /// Moves on to the first row whose key is not below `target`; false when there is none. The
-    /// cursor must stand on a row below `target`, and must not be a reverse one.
+    /// cursor must be new or stand on a row below `target`, and must not be a reverse one.
     default boolean seek(Bytes target) {
         while (next()) {
             if (key().compareTo(target) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Moves a reverse cursor on to the last row whose key is below `target`; false when there is
+    /// none. The cursor must stand on a row that is not below `target`.
+    default boolean seekBelow(Bytes target) {
+        while (next()) {
+            if (key().compareTo(target) < 0) {
                 return true;
             }
         }
@@ -24,6 +35,11 @@ public interface Cursor extends AutoCloseable {
     /// The value of the current row, valid until the cursor moves. Values are fetched only by this
     /// method, so that scans over keys are cheap.
     ByteBuffer value();
+
+    /// Like [#value], but may leave out what follows the first `bytes` bytes.
+    default ByteBuffer valuePrefix(int bytes) {
+        return value();
+    }
 
     @Override
     void close();

@@ -73,14 +73,28 @@ public final class IndexedBatch implements Reader {
     /// while the cursor is open.
     @Override
     public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
-        NavigableMap<Bytes, Change> inRange = sortedChangesOf(table).tailMap(from, true);
-        if (until != null) {
-            inRange = from.compareTo(until) < 0 ? inRange.headMap(until, false) : new TreeMap<>();
+        return overlay(changesIn(table, from, until), written.cursor(table, from, until), false);
+    }
+
+    @Override
+    public Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
+        Cursor below = written.reverseCursor(table, from, until);
+        return overlay(changesIn(table, from, until).descendingMap(), below, true);
+    }
+
+    private NavigableMap<Bytes, Change> changesIn(Table table, Bytes from, @Nullable Bytes until) {
+        NavigableMap<Bytes, Change> tail = sortedChangesOf(table).tailMap(from, true);
+        if (until == null) {
+            return tail;
         }
-        Cursor below = written.cursor(table, from, until);
-        return inRange.isEmpty()
+        return from.compareTo(until) < 0 ? tail.headMap(until, false) : new TreeMap<>();
+    }
+
+    private static Cursor overlay(Map<Bytes, Change> sorted, Cursor below, boolean reverse) {
+        return sorted.isEmpty()
                 ? below
-                : new OverlayCursor(new SortedChanges(inRange.entrySet().iterator()), below);
+                : new OverlayCursor(
+                        new SortedChanges(sorted.entrySet().iterator()), below, reverse);
     }
 
     private static final class SortedChanges implements ChangeCursor {
@@ -109,7 +123,9 @@ public final class IndexedBatch implements Reader {
         }
 
         @Override
-        public void close() {}
+        public boolean isDeletion() {
+            return Objects.requireNonNull(row).getValue().value == null;
+        }
     }
 
     private NavigableMap<Bytes, Change> sortedChangesOf(Table table) {

@@ -20,24 +20,19 @@ public final class OverlayCursor implements Cursor {
     private boolean onChange;
 
     private boolean onBelow;
+    private boolean started;
     private boolean closed;
-
-    public OverlayCursor(ChangeCursor changes, Cursor below) {
-        this(changes, below, false);
-    }
 
     /// @param reverse whether both cursors go from the last row to the first
     public OverlayCursor(ChangeCursor changes, Cursor below, boolean reverse) {
         this.reverse = reverse;
         this.changes = changes;
         this.below = below;
-        advanceChanges();
-        advanceBelow();
     }
 
     @Override
     public boolean next() {
-        requireOpen();
+        start();
         if (onBelow) {
             advanceBelow();
         } else if (onChange) {
@@ -48,7 +43,7 @@ public final class OverlayCursor implements Cursor {
 
     @Override
     public boolean seek(Bytes target) {
-        requireOpen();
+        start();
         if (changedKey != null && changedKey.compareTo(target) < 0) {
             changedKey = changes.seek(target) ? changes.key() : null;
         }
@@ -58,15 +53,34 @@ public final class OverlayCursor implements Cursor {
         return chooseRow();
     }
 
-    private void requireOpen() {
+    @Override
+    public boolean seekBelow(Bytes target) {
+        start();
+        if (changedKey != null && changedKey.compareTo(target) >= 0) {
+            changedKey = changes.seekBelow(target) ? changes.key() : null;
+        }
+        if (belowKey != null && belowKey.compareTo(target) >= 0) {
+            belowKey = below.seekBelow(target) ? below.key() : null;
+        }
+        return chooseRow();
+    }
+
+    /// The constructor reads no row, because nobody would close `below` if that failed.
+    private void start() {
         if (closed) {
             throw new IllegalStateException("cursor is closed");
+        }
+        if (!started) {
+            started = true;
+            advanceChanges();
+            advanceBelow();
         }
     }
 
     /// Stands on the first row that is not hidden, from where both cursors are.
     private boolean chooseRow() {
         onChange = false;
+        boolean afterDeletion = false;
         while (changedKey != null) {
             int order = belowKey == null ? -1 : compare(changedKey, belowKey);
             if (order > 0) {
@@ -75,15 +89,26 @@ public final class OverlayCursor implements Cursor {
             if (order == 0) {
                 advanceBelow();
             }
-            if (changes.value() != null) {
+            if (!changes.isDeletion()) {
                 onChange = true;
                 onBelow = false;
                 return true;
             }
+            if (afterDeletion && changes.skipDeletions()) {
+                moveBelowPast(changes.key());
+            }
+            afterDeletion = true;
             advanceChanges();
         }
         onBelow = belowKey != null;
         return onBelow;
+    }
+
+    private void moveBelowPast(Bytes key) {
+        if (belowKey != null && compare(belowKey, key) <= 0) {
+            boolean found = reverse ? below.seekBelow(key) : below.seek(key.successor());
+            belowKey = found ? below.key() : null;
+        }
     }
 
     private int compare(Bytes one, Bytes other) {
@@ -113,9 +138,13 @@ public final class OverlayCursor implements Cursor {
     }
 
     @Override
+    public ByteBuffer valuePrefix(int bytes) {
+        return onBelow ? below.valuePrefix(bytes) : value();
+    }
+
+    @Override
     public void close() {
         closed = true;
-        changes.close();
         below.close();
     }
 }

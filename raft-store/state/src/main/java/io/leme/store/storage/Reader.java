@@ -21,9 +21,9 @@ public interface Reader {
         return cursor(table, from, until);
     }
 
-    /// The same rows from the last to the first. Only snapshots support this.
-    default Cursor reverseCursor(Table table, Bytes from, Bytes until) {
-        throw new UnsupportedOperationException("only a snapshot is read in reverse");
+    /// The same rows from the last to the first.
+    default Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
+        throw new UnsupportedOperationException("these rows are not read in reverse");
     }
 
     /// Visits the rows of [Table#META] whose keys begin with `prefix`, in key order.

@@ -10,6 +10,12 @@ public interface Snapshot extends Reader, AutoCloseable {
     /// [NotInMemoryException] if the row may have to be read from there. Does not support cursors.
     Reader inMemory();
 
+    /// The same rows, with cursors that throw [SkipLimitException] instead of passing many deleted
+    /// rows in one move. An engine that keeps no tombstones needs no limit.
+    default Reader withSkipLimit() {
+        return this;
+    }
+
     /// Reads a row that is about to be overwritten, so that caching it would be of no use.
     default @Nullable Bytes getToReplace(Table table, Bytes key) {
         return get(table, key);

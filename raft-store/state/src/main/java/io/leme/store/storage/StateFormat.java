@@ -51,6 +51,11 @@ public final class StateFormat {
             }
 
             @Override
+            public Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
+                return rows.reverseCursor(table, from, until);
+            }
+
+            @Override
             public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
                 return rows.cursor(table, from, until);
             }

@@ -36,7 +36,7 @@ final class HeapSnapshot implements Snapshot {
     }
 
     @Override
-    public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+    public Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
         requireOpen();
         closeGuard.enter();
         return new HeapCursor(

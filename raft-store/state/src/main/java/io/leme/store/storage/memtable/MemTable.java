@@ -7,6 +7,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -228,8 +229,26 @@ final class MemTable {
         return found;
     }
 
-    boolean isIn(int row, Table table) {
-        return (index[indexOf(row, HASH)] & TABLE_MASK) == table.number();
+    /// The newest row of each key of `table` from `first` to `last`, in the order of their numbers.
+    int[] newestRows(Table table, int first, int last) {
+        int[] numbers = index;
+        var newest = new BitSet();
+        for (int row = first; row <= last; row++) {
+            if ((numbers[indexOf(row, HASH)] & TABLE_MASK) == table.number()) {
+                newest.set(row - first);
+                int replaced = numbers[indexOf(row, REPLACED_ROW)];
+                if (replaced >= first) {
+                    newest.clear(replaced - first);
+                }
+            }
+        }
+        int[] found = new int[newest.cardinality()];
+        int bit = -1;
+        for (int i = 0; i < found.length; i++) {
+            bit = newest.nextSetBit(bit + 1);
+            found[i] = first + bit;
+        }
+        return found;
     }
 
     SortedIndex sortedIndex(Table table) {
@@ -246,6 +265,11 @@ final class MemTable {
         byte[] source = chunkOf(position);
         return ByteBuffer.wrap(
                 source, startOf(position) + HEADER_BYTES, keyLength(source, position));
+    }
+
+    boolean isDeletion(int row) {
+        int position = index[indexOf(row, POSITION)];
+        return (int) INT.get(chunkOf(position), startOf(position) + Integer.BYTES) == DELETED;
     }
 
     /// The value, without copying it; null if the row is a deletion.

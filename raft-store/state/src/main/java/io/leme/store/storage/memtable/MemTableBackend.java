@@ -10,15 +10,16 @@ import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.VerificationProgress;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps recently written rows in a memtable, in front of an engine that receives them in large
@@ -44,6 +45,11 @@ public final class MemTableBackend implements Backend {
     private final Runnable afterDrain;
     private final Thread thread;
     private final PointLookupCache cache;
+    private final List<GapCache> gaps =
+            Stream.of(Table.values())
+                    .sorted(Comparator.comparingInt(Table::number))
+                    .map(GapCache::new)
+                    .toList();
     private final AtomicReference<@Nullable MemTable> recycled = new AtomicReference<>();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -73,7 +79,8 @@ public final class MemTableBackend implements Backend {
         this.afterDrain = afterDrain;
         this.cache = new PointLookupCache(StoreBudget.ofHeap().cacheBytes());
         this.latest =
-                new SuperVersion(newMemTable(), null, engine.snapshot(), drainedMemTables, cache);
+                new SuperVersion(
+                        newMemTable(), null, engine.snapshot(), drainedMemTables, cache, gaps);
         this.thread = Thread.ofPlatform().daemon().name("memtable-drain").unstarted(this::run);
         thread.start();
     }
@@ -115,7 +122,12 @@ public final class MemTableBackend implements Backend {
         SuperVersion before = latest;
         latest =
                 new SuperVersion(
-                        newMemTable(), before.active(), engine.snapshot(), drainedMemTables, cache);
+                        newMemTable(),
+                        before.active(),
+                        engine.snapshot(),
+                        drainedMemTables,
+                        cache,
+                        gaps);
         before.release();
         createdMemTables++;
         changed.signalAll();
@@ -148,7 +160,9 @@ public final class MemTableBackend implements Backend {
     private void deleteRange(Table table, Bytes from, Bytes until) {
         List<Bytes> toDelete = new ArrayList<>();
         MemTable rows = latest.active();
-        try (Cursor cursor = latest.cursor(table, from, until, rows.addedRows())) {
+        try (Cursor cursor =
+                latest.cursor(
+                        table, new RowRange(from, until), ScanMode.FORWARD, rows.addedRows())) {
             while (cursor.next()) {
                 toDelete.add(cursor.key());
             }
@@ -205,6 +219,7 @@ public final class MemTableBackend implements Backend {
         try {
             drainToEngine().write(batch);
             createdMemTables++;
+            gaps.forEach(GapCache::clear);
             cache.allChanged(drainedMemTables + 1);
             finishDrain();
         } finally {
@@ -242,7 +257,7 @@ public final class MemTableBackend implements Backend {
             MemTable rows = awaitImmutable();
             while (rows != null) {
                 // The latest SuperVersion holds a reference to the rows meanwhile.
-                new FlushJob(rows, drainedMemTables + 1).run(engine, cache);
+                new FlushJob(rows, drainedMemTables + 1).run(engine, cache, gaps);
                 finishDrain();
                 afterDrain.run();
                 rows = awaitImmutable();
@@ -312,7 +327,8 @@ public final class MemTableBackend implements Backend {
     private void refreshEngineSnapshot() {
         SuperVersion before = latest;
         latest =
-                new SuperVersion(before.active(), null, engine.snapshot(), drainedMemTables, cache);
+                new SuperVersion(
+                        before.active(), null, engine.snapshot(), drainedMemTables, cache, gaps);
         before.release();
     }
 
@@ -427,29 +443,6 @@ public final class MemTableBackend implements Backend {
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /// Writes an immutable memtable to the engine, sorted and in one batch.
-    ///
-    /// @param generation of the engine after the batch, for [PointLookupCache]
-    private record FlushJob(MemTable rows, long generation) {
-        void run(Backend engine, PointLookupCache cache) {
-            Batch batch = engine.newLargeBatch(rows.bytes());
-            for (Table table : Table.values()) {
-                for (int row : rows.sortedIndex(table).upTo(rows.rowCount())) {
-                    ByteBuffer value = rows.value(row);
-                    if (value == null) {
-                        batch.delete(table, rows.key(row));
-                    } else {
-                        batch.put(table, rows.keyBuffer(row), value);
-                    }
-                    if (table == Table.LIVE) {
-                        cache.changed(rows.key(row), generation);
-                    }
-                }
-            }
-            engine.write(batch);
         }
     }
 

@@ -8,59 +8,86 @@ import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// Iterates over a key range of [MemTable], and holds a reference to them until it is closed.
+/// Iterates over a key range of one [SortedRun] of a [MemTable].
 final class MemTableCursor implements ChangeCursor {
+    /// Stepping over fewer deletions is cheaper than a seek in the layers below.
+    private static final int MIN_SKIPPED = 4;
+
     private final MemTable rows;
     private final int rowCount;
-    private final SortedIndex index;
-    private final int[] sorted;
+    private final SortedRun run;
     private final boolean reverse;
 
-    /// The places in `sorted` that have not been passed.
+    /// The places in `run` that have not been passed.
     private int first;
 
     private int end;
     private int row = MemTable.NONE;
-    private boolean closed;
 
-    /// The rows of `table` with `from <= key < until`.
-    ///
-    /// @param reverse whether they are read from the last to the first
-    record Span(Table table, Bytes from, @Nullable Bytes until, boolean reverse) {}
-
-    private MemTableCursor(MemTable rows, int rowCount, Span span) {
+    private MemTableCursor(
+            MemTable rows, int rowCount, SortedRun run, RowRange range, ScanMode mode) {
         this.rows = rows;
         this.rowCount = rowCount;
-        this.index = rows.sortedIndex(span.table);
-        this.sorted = index.upTo(rowCount);
-        this.reverse = span.reverse;
-        this.first = index.lowerBound(sorted, span.from);
-        this.end = span.until == null ? sorted.length : index.lowerBound(sorted, span.until);
+        this.run = run;
+        this.reverse = mode == ScanMode.REVERSE;
+        this.first = run.lowerBound(range.from());
+        this.end = run.lowerBound(range.until());
     }
 
-    /// Returns a cursor over `below` and, hiding its rows, those of `span` as of the time when
-    /// there were `rowCount` rows. The caller holds a reference to `rows`.
-    static Cursor over(Cursor below, MemTable rows, int rowCount, Span span) {
-        var changes = new MemTableCursor(rows, rowCount, span);
-        if (changes.first >= changes.end) {
-            return below;
+    /// Returns a cursor over `below` and, hiding its rows, those of `range` as of the time when
+    /// there were `rowCount` rows. The caller holds a reference to `rows` until it is closed.
+    static Cursor over(
+            Cursor below, MemTable rows, int rowCount, Table table, RowRange range, ScanMode mode) {
+        Cursor merged = below;
+        for (SortedRun run : rows.sortedIndex(table).upTo(rowCount)) {
+            var changes = new MemTableCursor(rows, rowCount, run, range, mode);
+            if (changes.first < changes.end) {
+                merged = new OverlayCursor(changes, merged, changes.reverse);
+            }
+            if (run.lastRow() >= rowCount) {
+                break;
+            }
         }
-        rows.retain();
-        return new OverlayCursor(changes, below, span.reverse);
+        return merged;
     }
 
     @Override
     public boolean next() {
         row = MemTable.NONE;
         while (row == MemTable.NONE && first < end) {
-            row = rows.asOf(sorted[reverse ? --end : first++], rowCount);
+            row = rows.asOf(run.row(reverse ? --end : first++), rowCount);
         }
         return row != MemTable.NONE;
     }
 
     @Override
     public boolean seek(Bytes target) {
-        first = index.lowerBound(sorted, target);
+        first = run.lowerBound(target);
+        return next();
+    }
+
+    @Override
+    public boolean seekBelow(Bytes target) {
+        end = run.lowerBound(target);
+        return next();
+    }
+
+    @Override
+    public boolean skipDeletions() {
+        if (run.lastRow() > rowCount) {
+            // This reader sees other rows than those of the run.
+            return false;
+        }
+        int place = reverse ? end : first - 1;
+        int skipped = Math.min(Math.abs(run.joinDeletion(place, reverse) - place), end - first);
+        if (skipped < MIN_SKIPPED) {
+            return false;
+        }
+        if (reverse) {
+            end -= skipped - 1;
+        } else {
+            first += skipped - 1;
+        }
         return next();
     }
 
@@ -75,10 +102,7 @@ final class MemTableCursor implements ChangeCursor {
     }
 
     @Override
-    public void close() {
-        if (!closed) {
-            closed = true;
-            rows.release();
-        }
+    public boolean isDeletion() {
+        return rows.isDeletion(row);
     }
 }

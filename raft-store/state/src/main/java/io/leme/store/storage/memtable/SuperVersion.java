@@ -6,6 +6,7 @@ import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
@@ -23,24 +24,28 @@ final class SuperVersion {
     private final Snapshot engineSnapshot;
     private final long generation;
     private final PointLookupCache cache;
+    private final List<GapCache.View> gaps;
     private final AtomicInteger references = new AtomicInteger(1);
 
     /// Starts with one reference, which belongs to the caller. Takes ownership of `engineSnapshot`.
     ///
-    /// @param generation the generation of `engineSnapshot`, as `cache` counts them. It may already
-    ///   include rows of the immutable memtable.
+    /// @param generation the generation of `engineSnapshot`, as `cache` counts them. It includes no
+    ///   row of the immutable memtable.
     /// @param cache rows of [Table#LIVE] that were read from the engine
+    /// @param gaps by the numbers of the tables
     SuperVersion(
             MemTable active,
             @Nullable MemTable immutable,
             Snapshot engineSnapshot,
             long generation,
-            PointLookupCache cache) {
+            PointLookupCache cache,
+            List<GapCache> gaps) {
         this.active = active;
         this.immutable = immutable;
         this.engineSnapshot = engineSnapshot;
         this.generation = generation;
         this.cache = cache;
+        this.gaps = gaps.stream().map(GapCache::newView).toList();
         active.retain();
         if (immutable != null) {
             immutable.retain();
@@ -113,18 +118,16 @@ final class SuperVersion {
         return value == null ? null : Bytes.from(value);
     }
 
-    /// Iterates over the rows as of the time when the active memtable had `rowCount` rows.
-    Cursor cursor(Table table, Bytes from, @Nullable Bytes until, int rowCount) {
-        var span = new MemTableCursor.Span(table, from, until, false);
-        return overlay(engineSnapshot.cursor(table, from, until), span, rowCount);
-    }
-
-    private Cursor overlay(Cursor engine, MemTableCursor.Span span, int rowCount) {
-        Cursor below =
-                immutable == null
-                        ? engine
-                        : MemTableCursor.over(engine, immutable, immutable.rowCount(), span);
-        return MemTableCursor.over(below, active, rowCount, span);
+    /// Iterates over the rows as of the time when the active memtable had `rowCount` rows. The
+    /// cursor holds a reference until it is closed.
+    Cursor cursor(Table table, RowRange range, ScanMode mode, int rowCount) {
+        retain();
+        Cursor rows =
+                new GapCursor(engineSnapshot, gaps.get(table.number()), range, mode, this::release);
+        if (immutable != null) {
+            rows = MemTableCursor.over(rows, immutable, immutable.rowCount(), table, range, mode);
+        }
+        return MemTableCursor.over(rows, active, rowCount, table, range, mode);
     }
 
     private final class MemTableSnapshot implements Snapshot {
@@ -149,22 +152,22 @@ final class SuperVersion {
 
         @Override
         public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
-            requireOpen();
-            return SuperVersion.this.cursor(table, from, until, rowCount);
+            return open(table, new RowRange(from, until), ScanMode.FORWARD);
         }
 
         @Override
         public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
-            requireOpen();
-            var span = new MemTableCursor.Span(table, from, until, false);
-            return overlay(engineSnapshot.scan(table, from, until), span, rowCount);
+            return open(table, new RowRange(from, until), ScanMode.READ_AHEAD);
         }
 
         @Override
-        public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+        public Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
+            return open(table, new RowRange(from, until), ScanMode.REVERSE);
+        }
+
+        private Cursor open(Table table, RowRange range, ScanMode mode) {
             requireOpen();
-            var span = new MemTableCursor.Span(table, from, until, true);
-            return overlay(engineSnapshot.reverseCursor(table, from, until), span, rowCount);
+            return SuperVersion.this.cursor(table, range, mode, rowCount);
         }
 
         @Override

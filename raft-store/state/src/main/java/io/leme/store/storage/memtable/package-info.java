@@ -7,6 +7,11 @@
 /// [io.leme.store.storage.memtable.SuperVersion] combines both memtables and a snapshot of the
 /// engine for readers. The terms are those of RocksDB.
 ///
+/// Deleted rows stay in each layer for a while, as *tombstones*. The first cursor that passes many
+/// of them in a row notes that, and later ones jump over them: see
+/// [io.leme.store.storage.memtable.SortedRun] for memtables, and
+/// [io.leme.store.storage.memtable.GapCache] for the engine. Nothing of this is stored.
+///
 /// Only the state machine reads the backend without a snapshot. It reads the rows that it replaces,
 /// so these reads spare the engine's cache. The engine has memtables of its own, which are
 /// unrelated to these.

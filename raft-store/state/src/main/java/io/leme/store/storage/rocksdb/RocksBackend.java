@@ -214,8 +214,8 @@ public final class RocksBackend implements Backend {
         }
     }
 
-    /// RocksDB's status for a read from memory only that would have to access the disk.
-    private static boolean isIncomplete(RocksDBException e) {
+    /// RocksDB's status for a read that would have to access the disk or pass its skip limit.
+    static boolean isIncomplete(RocksDBException e) {
         return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete;
     }
 
@@ -223,15 +223,18 @@ public final class RocksBackend implements Backend {
     /// they read each row once.
     @Override
     public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
-        return cursor(table, from, until, latestOnce);
-    }
-
-    Cursor cursor(Table table, Bytes from, @Nullable Bytes until, ReadOptions readOptions) {
-        return cursor(table, new RocksCursor.Bounds(from, until, false), readOptions);
-    }
-
-    Cursor cursor(Table table, RocksCursor.Bounds bounds, ReadOptions readOptions) {
+        var bounds = new RocksCursor.Bounds(from, until, false, RocksCursor.NO_SKIP_LIMIT);
         closeGuard.enter();
+        return cursor(table, bounds, latestOnce);
+    }
+
+    /// For a snapshot, which may open cursors while [#close] waits for it.
+    Cursor snapshotCursor(Table table, RocksCursor.Bounds bounds, ReadOptions readOptions) {
+        closeGuard.enterAgain();
+        return cursor(table, bounds, readOptions);
+    }
+
+    private Cursor cursor(Table table, RocksCursor.Bounds bounds, ReadOptions readOptions) {
         return new RocksCursor(
                 bounds,
                 readOptions,

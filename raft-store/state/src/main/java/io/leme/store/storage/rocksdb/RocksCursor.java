@@ -3,6 +3,7 @@ package io.leme.store.storage.rocksdb;
 import io.leme.store.base.Bytes;
 import io.leme.store.storage.CloseGuard;
 import io.leme.store.storage.Cursor;
+import io.leme.store.storage.SkipLimitException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Function;
@@ -15,6 +16,8 @@ import org.rocksdb.Slice;
 /// Iterates with a RocksDB iterator. Keys and values are copied into reused arrays, which is faster
 /// than RocksDB's methods that allocate an array for each.
 final class RocksCursor implements Cursor {
+    static final int NO_SKIP_LIMIT = 0;
+
     private static final int INITIAL_KEY_BYTES = 128;
     private static final int INITIAL_VALUE_BYTES = 1024;
 
@@ -33,7 +36,8 @@ final class RocksCursor implements Cursor {
     /// The rows with `from <= key < until`.
     ///
     /// @param reverse whether they are read from the last to the first
-    record Bounds(Bytes from, @Nullable Bytes until, boolean reverse) {}
+    /// @param skipLimit how many tombstones and old rows a move may pass, or [#NO_SKIP_LIMIT]
+    record Bounds(Bytes from, @Nullable Bytes until, boolean reverse, int skipLimit) {}
 
     /// The caller has entered `closeGuard` on behalf of this cursor.
     ///
@@ -47,7 +51,7 @@ final class RocksCursor implements Cursor {
         this.failures = failures;
         this.bounds = bounds;
         this.closeGuard = closeGuard;
-        this.options = new ReadOptions(shared);
+        this.options = new ReadOptions(shared).setMaxSkippableInternalKeys(bounds.skipLimit);
         this.lower = bounds.reverse ? new Slice(bounds.from.unsafeArray()) : null;
         this.upper = bounds.until == null ? null : new Slice(bounds.until.unsafeArray());
         if (lower != null) {
@@ -84,8 +88,16 @@ final class RocksCursor implements Cursor {
     @Override
     public boolean seek(Bytes target) {
         requireOpen();
+        started = true;
         iterator.seek(target.unsafeArray());
         return isOnRow();
+    }
+
+    @Override
+    public boolean seekBelow(Bytes target) {
+        requireOpen();
+        iterator.seekForPrev(target.unsafeArray());
+        return isOnRow() && (!key().equals(target) || next());
     }
 
     private boolean isOnRow() {
@@ -118,6 +130,15 @@ final class RocksCursor implements Cursor {
         return ByteBuffer.wrap(value, 0, length);
     }
 
+    @Override
+    public ByteBuffer valuePrefix(int bytes) {
+        if (bytes > value.length) {
+            return value();
+        }
+        requireOpen();
+        return ByteBuffer.wrap(value, 0, Math.min(bytes, iterator.value(value, 0, bytes)));
+    }
+
     private void requireOpen() {
         if (closed) {
             throw new IllegalStateException("cursor is closed");
@@ -128,6 +149,9 @@ final class RocksCursor implements Cursor {
         try {
             iterator.status();
         } catch (RocksDBException e) {
+            if (bounds.skipLimit != NO_SKIP_LIMIT && RocksBackend.isIncomplete(e)) {
+                throw new SkipLimitException();
+            }
             throw failures.report("cannot read on", e);
         }
     }

@@ -1,10 +1,13 @@
 package io.leme.store.storage.rocksdb;
 
+import static io.leme.store.storage.rocksdb.RocksCursor.NO_SKIP_LIMIT;
+
 import io.leme.store.base.Bytes;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.Table;
+import io.leme.store.storage.rocksdb.RocksCursor.Bounds;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
@@ -17,6 +20,9 @@ import org.rocksdb.ReadTier;
 /// reference count of views ensures that.
 final class RocksSnapshot implements Snapshot {
     private static final int READ_AHEAD_BYTES = 128 << 10;
+
+    /// So many steps cost about as much as a few seeks.
+    private static final int SKIP_LIMIT = 64;
 
     private final RocksBackend backend;
     private final org.rocksdb.Snapshot snapshot;
@@ -60,18 +66,26 @@ final class RocksSnapshot implements Snapshot {
 
     @Override
     public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
-        return backend.cursor(table, from, until, options(Access.WITH_FILL));
+        return open(table, new Bounds(from, until, false, NO_SKIP_LIMIT), Access.WITH_FILL);
     }
 
     @Override
     public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
-        return backend.cursor(table, from, until, options(Access.SCAN));
+        return open(table, new Bounds(from, until, false, NO_SKIP_LIMIT), Access.SCAN);
     }
 
     @Override
-    public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
-        return backend.cursor(
-                table, new RocksCursor.Bounds(from, until, true), options(Access.WITH_FILL));
+    public Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
+        return open(table, new Bounds(from, until, true, NO_SKIP_LIMIT), Access.WITH_FILL);
+    }
+
+    private Cursor open(Table table, Bounds bounds, Access access) {
+        return backend.snapshotCursor(table, bounds, options(access));
+    }
+
+    @Override
+    public Reader withSkipLimit() {
+        return new SkipLimited();
     }
 
     @Override
@@ -117,6 +131,28 @@ final class RocksSnapshot implements Snapshot {
             }
         }
         backend.release(snapshot);
+    }
+
+    private final class SkipLimited implements Reader {
+        @Override
+        public @Nullable Bytes get(Table table, Bytes key) {
+            return RocksSnapshot.this.get(table, key);
+        }
+
+        @Override
+        public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
+            return open(table, new Bounds(from, until, false, SKIP_LIMIT), Access.WITH_FILL);
+        }
+
+        @Override
+        public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
+            return open(table, new Bounds(from, until, false, SKIP_LIMIT), Access.SCAN);
+        }
+
+        @Override
+        public Cursor reverseCursor(Table table, Bytes from, @Nullable Bytes until) {
+            return open(table, new Bounds(from, until, true, SKIP_LIMIT), Access.WITH_FILL);
+        }
     }
 
     /// Reads from memtables and the block cache only.
