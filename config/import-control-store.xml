@@ -16,6 +16,7 @@
   <allow pkg="io.leme.common"/>
   <allow pkg="io.leme.store.base"/>
   <allow pkg="io.leme.store.error"/>
+  <allow pkg="io.leme.store.fairness"/>
 
   <!-- The root wires: it may see everything. -->
   <allow pkg="io.leme" local-only="true"/>

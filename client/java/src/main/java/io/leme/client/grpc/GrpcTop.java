@@ -27,18 +27,23 @@ public record GrpcTop(UnaryCalls calls) implements Top {
 
     @Override
     public CompletableFuture<TopReport> reportAsync(TopQuery query) {
-        TopRequest request =
-                TopRequest.newBuilder()
-                        .setPrefix(ByteStringConverter.toWire(query.prefix()))
-                        .setDepth(query.depth())
-                        .setLimit(query.limit())
-                        .setOrder(
-                                query.byBytes()
-                                        ? TopOrder.TOP_ORDER_BYTES
-                                        : TopOrder.TOP_ORDER_COUNT)
-                        .setPairs(query.pairs())
-                        .build();
-        return calls.read(TopGrpc.getTopMethod(), request, GrpcTop::report);
+        return calls.read(TopGrpc.getTopMethod(), request(query), GrpcTop::report);
+    }
+
+    @Override
+    public CompletableFuture<TopReport.Rates> heldBackAsync(TopQuery query) {
+        return calls.read(
+                TopGrpc.getTopMethod(), request(query), wire -> rates(wire.getHeldBack()));
+    }
+
+    private static TopRequest request(TopQuery query) {
+        return TopRequest.newBuilder()
+                .setPrefix(ByteStringConverter.toWire(query.prefix()))
+                .setDepth(query.depth())
+                .setLimit(query.limit())
+                .setOrder(query.byBytes() ? TopOrder.TOP_ORDER_BYTES : TopOrder.TOP_ORDER_COUNT)
+                .setPairs(query.pairs())
+                .build();
     }
 
     private static TopReport report(TopResponse wire) {

@@ -1,4 +1,40 @@
 package io.leme.store.command;
 
+import java.util.List;
+
 /// An operation in a branch of a transaction.
-public sealed interface TxnOperation permits Range, Put, DeleteRange, Transaction {}
+public sealed interface TxnOperation permits Range, Put, DeleteRange, Transaction {
+    /// The most compares, and operations of each branch, in a transaction with few keys.
+    int FEW = 8;
+
+    /// Whether it only names a few single keys, so that its cost does not depend on other keys.
+    default boolean hasFewKeys() {
+        return switch (this) {
+            case Put _ -> true;
+            case Range range -> range.range().isSingle();
+            case DeleteRange delete -> delete.range().isSingle();
+            case Transaction txn ->
+                    comparesFewKeys(txn.compares())
+                            && haveFewKeys(txn.success())
+                            && haveFewKeys(txn.failure());
+        };
+    }
+
+    private static boolean comparesFewKeys(List<TxnCompare> compares) {
+        for (TxnCompare compare : compares) {
+            if (!compare.range().isSingle()) {
+                return false;
+            }
+        }
+        return compares.size() <= FEW;
+    }
+
+    private static boolean haveFewKeys(List<TxnOperation> branch) {
+        for (TxnOperation operation : branch) {
+            if (operation instanceof Transaction || !operation.hasFewKeys()) {
+                return false;
+            }
+        }
+        return branch.size() <= FEW;
+    }
+}

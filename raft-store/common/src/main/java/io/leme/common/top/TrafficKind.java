@@ -5,5 +5,7 @@ public enum TrafficKind {
     WRITES,
     READS,
     /// Events that are sent to watchers.
-    WATCHES
+    WATCHES,
+    /// Reads and writes that have waited for their share of a member.
+    HELD_BACK
 }

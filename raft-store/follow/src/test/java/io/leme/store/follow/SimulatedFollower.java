@@ -57,7 +57,7 @@ final class SimulatedFollower implements Leadership, PeerCalls, ReadIndex {
                 new FollowerParts(
                         seat.store,
                         seat.state,
-                        (command, _) -> propose(command),
+                        (command, _, _) -> propose(command),
                         this,
                         this,
                         this,

@@ -5,7 +5,6 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
-import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.protobuf.services.ProtoReflectionService;
@@ -225,14 +224,16 @@ final class GrpcServices {
     /// The services `basic`, and locks and elections, which call them through `loopback`.
     List<ServerServiceDefinition> withRecipes(
             List<ServerServiceDefinition> basic, LoopbackServer loopback) {
-        var origins = new OriginForwarder(services.callers());
+
         LoopbackClient client =
                 new LoopbackClient(
                         ClientInterceptors.intercept(
-                                loopback.channel(), new CredentialsForwarder(), origins));
+                                loopback.channel(),
+                                new CredentialsForwarder(),
+                                new OriginForwarder()));
         List<ServerServiceDefinition> all = new ArrayList<>(basic);
-        all.add(ServerInterceptors.intercept(new LockService(client), origins));
-        all.add(ServerInterceptors.intercept(new ElectionService(client), origins));
+        all.add(new LockService(client).bindService());
+        all.add(new ElectionService(client).bindService());
         return all;
     }
 

@@ -1,5 +1,6 @@
 package io.leme.store.service;
 
+import io.leme.store.base.KeyInterval;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -19,23 +20,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Reads and writes keys.
 ///
 /// Writes go to the log. Linearizable reads wait for the read index and are served by this member,
 /// whether it leads or not; serializable ones are served from its current state. Reads of many keys
-/// run on `reads`, whose queue is bounded: when it is full the caller gets TOO_MANY_REQUESTS.
+/// run in a [ReadLane], whose queue is bounded: when it is full the caller gets TOO_MANY_REQUESTS.
 ///
 /// The returned futures record their stages ([io.leme.store.telemetry.StageRecorder]).
 public final class KeyValueOperations {
     private static final long SLOW_READ_INDEX_NANOS = Duration.ofMillis(500).toNanos();
 
+    /// A range in key order with no higher limit is not a scan.
+    private static final int SHORT_PAGE = 100;
+
     private final Proposer proposer;
     private final ReadIndex readIndex;
     private final ReadViewSource views;
     private final Supplier<CompletableFuture<Void>> compactionSwept;
-    private final Executor reads;
+    private final ReadLane.Threads reads;
+    private final Predicate<KeyInterval> isNarrow;
     private final Ticker ticker;
     private final RangeLatencyMetrics times = new RangeLatencyMetrics();
     private final LongAdder ranges = new LongAdder();
@@ -44,18 +50,21 @@ public final class KeyValueOperations {
 
     /// @param compactionSwept called when a compaction is applied here; completes when its data is
     ///   removed from disk
+    /// @param isNarrow tells, without a read, whether an interval has few keys
     public KeyValueOperations(
             Proposer proposer,
             ReadIndex readIndex,
             ReadViewSource views,
             Supplier<CompletableFuture<Void>> compactionSwept,
-            Executor reads,
+            ReadLane.Threads reads,
+            Predicate<KeyInterval> isNarrow,
             Ticker ticker) {
         this.proposer = proposer;
         this.readIndex = readIndex;
         this.views = views;
         this.compactionSwept = compactionSwept;
         this.reads = reads;
+        this.isNarrow = isNarrow;
         this.ticker = ticker;
     }
 
@@ -74,12 +83,25 @@ public final class KeyValueOperations {
                     caller.requireRead(range);
                     return reader.apply(view);
                 };
-        return serializable && isShort(range) ? readInline(reading) : read(serializable, reading);
+        ReadTask<A> task = reading(laneOf(range), caller, reading);
+        return serializable && isShort(range) ? readInline(task) : read(serializable, task);
+    }
+
+    private ReadLane laneOf(Range range) {
+        if (range.range().isSingle()) {
+            return ReadLane.LOOKUPS;
+        }
+        boolean endsEarly =
+                range.limit() > 0
+                        && range.limit() <= SHORT_PAGE
+                        && range.target() == Range.SortTarget.KEY
+                        && range.bounds().equals(Range.RevisionBounds.NONE);
+        return endsEarly || isNarrow.test(range.range()) ? ReadLane.RANGES : ReadLane.SCANS;
     }
 
     /// Reads linearizably with a function of the caller, which checks the permissions itself.
-    public <A> CompletableFuture<A> read(Function<ReadView, A> reader) {
-        return read(false, reader);
+    public <A> CompletableFuture<A> read(Caller caller, Function<ReadView, A> reader) {
+        return read(false, reading(ReadLane.SCANS, caller, reader));
     }
 
     /// A lookup of one current key may run on the caller's thread, unless it needs the disk.
@@ -127,10 +149,13 @@ public final class KeyValueOperations {
         if (isReadOnly(txn)) {
             return read(
                     serializable,
-                    view -> {
-                        caller.requireRead(txn);
-                        return view.readOnly(txn);
-                    });
+                    reading(
+                            txn.hasFewKeys() ? ReadLane.LOOKUPS : ReadLane.TRANSACTIONS,
+                            caller,
+                            view -> {
+                                caller.requireRead(txn);
+                                return view.readOnly(txn);
+                            }));
         }
         return proposer.propose(txn);
     }
@@ -150,11 +175,10 @@ public final class KeyValueOperations {
                 : decided;
     }
 
-    private <A> CompletableFuture<A> read(boolean serializable, Function<ReadView, A> reader) {
-        ReadTask<A> reading = reading(reader);
+    private <A> CompletableFuture<A> read(boolean serializable, ReadTask<A> reading) {
         if (serializable) {
             var _ = reading.confirmed();
-            reading.queue(reads);
+            reading.queue();
             return reading;
         }
         var _ =
@@ -163,7 +187,7 @@ public final class KeyValueOperations {
                         .whenComplete((passed, failure) -> {
                             if (failure == null) {
                                 countWait(reading.confirmed());
-                                reading.queue(reads);
+                                reading.queue();
                             } else {
                                 failedReadIndexes.increment();
                                 reading.completeExceptionally(failure);
@@ -172,20 +196,19 @@ public final class KeyValueOperations {
         return reading;
     }
 
-    private <A> CompletableFuture<A> readInline(Function<ReadView, A> reader) {
-        ReadTask<A> reading = reading(reader);
+    private <A> CompletableFuture<A> readInline(ReadTask<A> reading) {
         var _ = reading.confirmed();
         try (ReadView view = views.open()) {
-            reading.readInMemoryOrQueue(view.inMemory(), reads);
+            reading.readInMemoryOrQueue(view.inMemory());
         } catch (StoreErrorException stopped) {
             reading.completeExceptionally(stopped);
         }
         return reading;
     }
 
-    private <A> ReadTask<A> reading(Function<ReadView, A> reader) {
+    private <A> ReadTask<A> reading(ReadLane lane, Caller caller, Function<ReadView, A> reader) {
         ranges.increment();
-        return new ReadTask<>(views, reader, ticker, times);
+        return new ReadTask<>(views, reads.forCurrentCall(lane, caller), reader, ticker, times);
     }
 
     private void countWait(long waitedNanos) {
@@ -211,10 +234,13 @@ public final class KeyValueOperations {
         public <A> CompletableFuture<A> range(
                 Range range, Caller caller, Function<ReadView, A> reader) {
             ReadTask<A> reading =
-                    reading(view -> {
-                        caller.requireRead(range);
-                        return reader.apply(view);
-                    });
+                    reading(
+                            ReadLane.LOOKUPS,
+                            caller,
+                            view -> {
+                                caller.requireRead(range);
+                                return reader.apply(view);
+                            });
             if (batch.isEmpty()) {
                 loop.execute(this::requestReadIndex);
             }
@@ -244,7 +270,7 @@ public final class KeyValueOperations {
             requested.forEach(reading -> countWait(reading.confirmed()));
             try (ReadView view = views.open()) {
                 ReadView inMemory = view.inMemory();
-                requested.forEach(reading -> reading.readInMemoryOrQueue(inMemory, reads));
+                requested.forEach(reading -> reading.readInMemoryOrQueue(inMemory));
             } catch (StoreErrorException stopped) {
                 requested.forEach(reading -> reading.completeExceptionally(stopped));
             }

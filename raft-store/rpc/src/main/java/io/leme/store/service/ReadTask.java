@@ -3,6 +3,7 @@ package io.leme.store.service;
 import io.leme.store.base.Ticker;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.FairExecutor;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.storage.NotInMemoryException;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 /// Threads: one at a time, each of which hands it over to the next.
 final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageRecorder {
     private final ReadViewSource views;
+    private final Executor lane;
     private final Function<ReadView, A> reader;
     private final Ticker ticker;
     private final RangeLatencyMetrics times;
@@ -31,11 +33,13 @@ final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageR
 
     ReadTask(
             ReadViewSource views,
+            Executor lane,
             Function<ReadView, A> reader,
             Ticker ticker,
             RangeLatencyMetrics times) {
         this.times = times;
         this.views = views;
+        this.lane = lane;
         this.reader = reader;
         this.ticker = ticker;
         this.createdNanos = ticker.nanos();
@@ -50,9 +54,9 @@ final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageR
     }
 
     /// Queues the read, or fails it when the queue is full.
-    void queue(Executor reads) {
+    void queue() {
         try {
-            reads.execute(this);
+            lane.execute(this);
         } catch (RejectedExecutionException full) {
             completeExceptionally(new StoreErrorException(StoreError.TOO_MANY_REQUESTS));
         }
@@ -63,6 +67,7 @@ final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageR
     @SuppressWarnings("IllegalCatch")
     public void run() {
         try (ReadView view = views.open()) {
+            FairExecutor.checkpoint();
             read(view);
         } catch (RuntimeException failure) {
             completeExceptionally(failure);
@@ -72,11 +77,11 @@ final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageR
     /// Reads from memory, or queues the read if it needs the disk.
     ///
     /// @param inMemory opened after [#confirmed]
-    void readInMemoryOrQueue(ReadView inMemory, Executor reads) {
+    void readInMemoryOrQueue(ReadView inMemory) {
         try {
             read(inMemory);
         } catch (NotInMemoryException onDisk) {
-            queue(reads);
+            queue();
         }
     }
 

@@ -51,7 +51,8 @@ class ReadBatcherTest {
                         return publisher.open();
                     },
                     CompletableFuture::new,
-                    longReads::add,
+                    (_, _) -> longReads::add,
+                    publisher::isNarrow,
                     new ManualTicker());
     private final KeyValueOperations.ReadBatcher reads = keyValues.readBatcher(loop::add);
 

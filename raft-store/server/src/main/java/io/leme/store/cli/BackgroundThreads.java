@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets requests take the processor from the optimizing compiler, the sweep, and RocksDB's flushes
-/// and compactions, which run for hundreds of milliseconds. Only on Linux.
+/// Lets requests take the processor from the optimizing compiler, the sweep, long reads, and
+/// RocksDB's flushes and compactions, which run for hundreds of milliseconds. Only on Linux.
 ///
 /// These threads get a nice value, which leaves them a share of a busy machine, and a long time
 /// slice: from Linux 6.12 on, a thread that wakes preempts one whose slice is longer than its own.
@@ -39,7 +39,13 @@ public final class BackgroundThreads {
 
     /// The kernel cuts the name of a thread to 15 characters.
     private static final Set<String> NAMES =
-            Set.of("C2 CompilerThre", "rocksdb:high", "rocksdb:low", "sweep");
+            Set.of(
+                    "C2 CompilerThre",
+                    "rocksdb:high",
+                    "rocksdb:low",
+                    "sweep",
+                    "scans",
+                    "transactions");
 
     /// A third of the weight of other threads. With less, a busy member stays unoptimized for
     /// minutes.

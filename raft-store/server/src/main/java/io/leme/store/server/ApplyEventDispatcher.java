@@ -12,6 +12,7 @@ import io.leme.store.service.maintenance.CompactionHashes;
 import io.leme.store.watch.WatchHub;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Passes applied changes on to the components that depend on them.
@@ -99,6 +100,12 @@ public final class ApplyEventDispatcher implements ApplyObserver {
         if (target != null) {
             target.applied(envelope, results);
         }
+    }
+
+    @Override
+    public IntConsumer executing(Envelope envelope) {
+        GroupCommit target = proposals;
+        return target == null ? _ -> {} : target.executing(envelope);
     }
 
     @Override

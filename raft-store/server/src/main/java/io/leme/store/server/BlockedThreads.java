@@ -19,9 +19,13 @@ final class BlockedThreads {
     ThreadFactory watching(ThreadFactory factory) {
         return task -> {
             Thread thread = factory.newThread(task);
-            processorNanos.put(thread, NOT_RUNNABLE);
+            watch(thread);
             return thread;
         };
+    }
+
+    void watch(Thread thread) {
+        processorNanos.put(thread, NOT_RUNNABLE);
     }
 
     /// Whether one of them has been blocked since the last call.

@@ -22,10 +22,12 @@ import io.leme.store.offline.etcd.EtcdExport;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.call.CallerProposer;
+import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.KeyValueOperations;
 import io.leme.store.service.LeaseOperations;
+import io.leme.store.service.ReadLane;
 import io.leme.store.service.UsersAndRoles;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.maintenance.Alarms;
@@ -59,7 +61,7 @@ public final class ServiceFactory {
     private final Applier state;
     private final AuthoredProposer proposer;
     private final StoreExecutors threads;
-    private final BoundedExecutor reads;
+    private final BoundedExecutor hashing;
     private final RandomGenerator random;
     private final Optional<Follower> follower;
     private Optional<InitialCorruptionCheck> initialCheck = Optional.empty();
@@ -79,7 +81,10 @@ public final class ServiceFactory {
         this.state = state;
         this.proposer = proposer;
         this.threads = threads;
-        this.reads = new BoundedExecutor(threads.reads);
+        this.hashing =
+                new BoundedExecutor(task ->
+                        threads.reader(ReadLane.SCANS, CallOrigin.currentRequester(""))
+                                .execute(task));
         this.random = random;
     }
 
@@ -94,7 +99,8 @@ public final class ServiceFactory {
                         signed.<TokenProvider>map(each -> each).orElse(tokens),
                         new CallerAuthenticator.Lag(
                                 () -> state.applied().index(), timeout, threads.answers));
-        CallerProposer asCaller = new CallerProposer(proposer, callers);
+        CallerProposer asCaller =
+                new CallerProposer(proposer, callers, CallOrigin::currentRequester);
         LeaseOperations leases = leases(asCaller, clock);
         Members members = members(asCaller);
         follower.ifPresent(it -> leases.wrapRenewals(it::renewer));
@@ -133,7 +139,9 @@ public final class ServiceFactory {
                 readIndex,
                 views,
                 state::compactionCompleted,
-                threads.reads,
+                (lane, caller) ->
+                        threads.reader(lane, CallOrigin.currentRequester(caller.identity().user())),
+                state::isNarrow,
                 Ticker.SYSTEM);
     }
 
@@ -162,7 +170,7 @@ public final class ServiceFactory {
                         StoreBudget.ofHeap().leaseBytes() / LeaseClock.LEASE_BYTES,
                         requestTimeout(),
                         random,
-                        reads,
+                        new BoundedExecutor(threads.reads),
                         new BoundedExecutor(threads.renewalChecks)),
                 Ticker.SYSTEM);
     }
@@ -215,7 +223,7 @@ public final class ServiceFactory {
                         alarms,
                         quota,
                         requestTimeout(),
-                        reads,
+                        hashing,
                         Ticker.SYSTEM);
         if (configured.autoDisarm()) {
             AutoDisarmer disarm =
@@ -240,7 +248,7 @@ public final class ServiceFactory {
             Members members, CompactionHashes compactions, Alarms alarms, PeriodicTasks tasks) {
         MemberSettings.HashChecks periods = settings.member().maintenance().hashChecks();
         var hashes =
-                new MemberHashes(state, compactions, node.readIndex(), node.peerCalls(), reads);
+                new MemberHashes(state, compactions, node.readIndex(), node.peerCalls(), hashing);
         var check = new CorruptionCheck(node.leadership(), members::ids, hashes, alarms);
         if (periods.initial()) {
             long self = settings.member().id();

@@ -2,6 +2,7 @@ package io.leme.store.apply;
 
 import io.leme.store.auth.AuthState;
 import io.leme.store.base.DamagedDataException;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
@@ -170,7 +171,7 @@ public final class Applier
         }
         List<List<Result>> results = new ArrayList<>(envelopes.size());
         for (Envelope envelope : envelopes) {
-            results.add(executor.run(envelope));
+            results.add(executor.run(envelope, observer.executing(envelope)));
         }
         StatePosition after = executor.finish();
         counter.writeCounts(rows);
@@ -434,6 +435,10 @@ public final class Applier
     /// Statistics of what compactions have removed from disk.
     public CompactionStats compactionStats() {
         return compactionStats;
+    }
+
+    public boolean isNarrow(KeyInterval keys) {
+        return publisher.isNarrow(keys);
     }
 
     /// Approximate number of open views.

@@ -4,6 +4,7 @@ import io.leme.store.command.Envelope;
 import io.leme.store.command.Result;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /// Listens to the state machine. Called on the apply thread, after data and applied index are
 /// stored and the new state is published. Implementations only pass events on to other threads:
@@ -14,6 +15,13 @@ public interface ApplyObserver {
 
     /// Called before an entry is applied.
     default void applying() {}
+
+    /// Called before the commands of an envelope are executed.
+    ///
+    /// @return takes the index of each command after its execution
+    default IntConsumer executing(Envelope envelope) {
+        return _ -> {};
+    }
 
     /// Asked before an entry is applied: whether its events should have their previous values, also
     /// those that take a read. Neither the state nor a result depends on the answer.

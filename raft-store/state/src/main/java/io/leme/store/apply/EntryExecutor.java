@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /// Executes the commands of one log entry in order, against one [IndexedBatch], and collects the
 /// notifications to send when it is written.
@@ -76,12 +77,13 @@ final class EntryExecutor {
     }
 
     /// Returns one result for each command. A refused command changes nothing.
-    List<Result> run(Envelope envelope) {
+    List<Result> run(Envelope envelope, IntConsumer executed) {
         List<Command> commands = envelope.commands();
         List<Result> results = new ArrayList<>(commands.size());
         for (int i = 0; i < commands.size(); i++) {
             keys.setAuthor(envelope.authors().get(i));
             results.add(run(commands.get(i)));
+            executed.accept(i);
         }
         return results;
     }

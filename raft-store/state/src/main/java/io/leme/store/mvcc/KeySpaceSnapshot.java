@@ -1,12 +1,14 @@
 package io.leme.store.mvcc;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.FairExecutor;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.hash.HashKvCalculator;
 import io.leme.store.mvcc.hash.StateHash;
@@ -51,7 +53,7 @@ final class KeySpaceSnapshot {
         this.histogram = histogram;
         this.pages = pages;
         this.withdrawn = withdrawn;
-        this.published = new CancellableReader(snapshot, () -> requireNot(withdrawn));
+        this.published = new CancellableReader(snapshot, () -> beforeRow(withdrawn));
         this.keys = new KeyReader(published, histogram);
     }
 
@@ -101,6 +103,10 @@ final class KeySpaceSnapshot {
                 .run(Math.max(0, from), last, maxRevisions);
     }
 
+    boolean isNarrow(KeyInterval range) {
+        return histogram.isNarrow(range);
+    }
+
     List<Bytes> leaseKeys(long lease) {
         return new LeaseReader(snapshot).keys(lease);
     }
@@ -118,7 +124,8 @@ final class KeySpaceSnapshot {
     }
 
     /// Long reads fail when the state is withdrawn, because closing the storage waits for them.
-    private static void requireNot(AtomicBoolean withdrawn) {
+    private static void beforeRow(AtomicBoolean withdrawn) {
+        FairExecutor.checkpoint();
         if (withdrawn.get()) {
             throw new StoreErrorException(StoreError.STOPPED);
         }

@@ -1,5 +1,6 @@
 package io.leme.store.mvcc;
 
+import io.leme.store.base.KeyInterval;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.range.KeyCounter;
@@ -86,6 +87,12 @@ public final class SnapshotPublisher implements ReadViewSource {
                 return new OpenReadView(current, closedViews);
             }
         }
+    }
+
+    /// Whether an interval is known to have a few thousand keys at most. Never waits.
+    public boolean isNarrow(KeyInterval keys) {
+        RefCountedSnapshot current = latest;
+        return current != null && current.snapshot().isNarrow(keys);
     }
 
     /// Approximate number of open views.

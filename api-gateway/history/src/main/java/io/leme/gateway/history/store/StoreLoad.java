@@ -28,14 +28,14 @@ public record StoreLoad(Traffic traffic, Optional<SpaceUsage> space, List<Long> 
     /// @throws StoreException with the code `UNIMPLEMENTED` for etcd
     public static StoreLoad read(Top store, TopRequestOptions options) {
         KeyGrouping grouping = options.grouping();
-        TopReport report =
-                store.report(
-                        new TopQuery(
-                                ByteSequence.wrap(KeyGrouping.bytes(grouping.prefix())),
-                                grouping.depth(),
-                                RowLimit.MAX_ROWS,
-                                options.limit().byBytes(),
-                                true));
+        var query =
+                new TopQuery(
+                        ByteSequence.wrap(KeyGrouping.bytes(grouping.prefix())),
+                        grouping.depth(),
+                        RowLimit.MAX_ROWS,
+                        options.limit().byBytes(),
+                        true);
+        TopReport report = store.report(query);
         Traffic traffic =
                 Traffic.of(
                         report.period().toNanos() / NANOS_PER_SECOND,
@@ -45,6 +45,7 @@ public record StoreLoad(Traffic traffic, Optional<SpaceUsage> space, List<Long> 
                                             case WRITES -> report.writes();
                                             case READS -> report.reads();
                                             case WATCHES -> report.watches();
+                                            case HELD_BACK -> store.heldBack(query);
                                         }));
         return new StoreLoad(
                 traffic, report.space().map(StoreLoad::usage), report.missingMembers());

@@ -39,6 +39,7 @@ public final class TopDocument {
         addPeriod(load.traffic());
         write(load.traffic().ranking(TrafficKind.WRITES), top.putObject("writes"));
         addReading(load.traffic(), top);
+        write(load.traffic().ranking(TrafficKind.HELD_BACK), top.putObject("heldBack"));
         load.space().ifPresent(usage -> write(usage.limitedTo(limit), top.putObject("space")));
         for (long member : load.missingMembers()) {
             warn("member %x did not answer, so its clients are missing".formatted(member));

@@ -129,6 +129,9 @@ public record TopFrame(
         if (top.has("writes")) {
             addTraffic("STORE", top, sections);
         }
+        if (!top.at("/heldBack/clients").isEmpty()) {
+            sections.add(TopSection.heldBack(top.path("heldBack")));
+        }
         if (top.has("gateway")) {
             addTraffic("GATEWAY", top.path("gateway"), sections);
         }

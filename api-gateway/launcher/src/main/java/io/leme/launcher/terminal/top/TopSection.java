@@ -48,6 +48,22 @@ record TopSection(String title, Optional<Figures> total, List<Row> rows) {
                 title, hasTotal ? Optional.of(rates(totals, byBytes)) : Optional.empty(), rows);
     }
 
+    /// The clients whose calls have waited for their share of a member.
+    static TopSection heldBack(JsonNode ranking) {
+        return new TopSection(
+                "HELD BACK BY THE STORE",
+                Optional.empty(),
+                ranking.path("clients")
+                        .valueStream()
+                        .map(row -> new Row(calls(row), names(identity(row))))
+                        .toList());
+    }
+
+    private static Figures calls(JsonNode row) {
+        double count = row.path("perSecond").asDouble();
+        return new Figures("%30s calls/s ".formatted(TopCells.figure(count, false)), count);
+    }
+
     private static List<String> identity(JsonNode row) {
         if (row.has("prefix")) {
             String prefix = row.path("prefix").asText();

@@ -54,6 +54,16 @@ class TopFrameTest {
         assertThat(lines(top(), 80, 24)).isEqualTo(expected.lines().toList());
     }
 
+    @Test
+    void clientsThatAreHeldBackHaveASection() throws IOException {
+        ObjectNode top = top();
+        top.withArray("/heldBack/clients").addObject().put("client", "backup").put("perSecond", 12);
+
+        assertThat(lines(top, 80, 24))
+                .map(String::strip)
+                .containsSequence("HELD BACK BY THE STORE", "12 calls/s  backup");
+    }
+
     @ParameterizedTest
     @CsvSource({"80, 23", "60, 12", "20, 3", "1, 0"})
     void aFrameFitsItsWindow(int columns, int height) throws IOException {

@@ -14,15 +14,18 @@ import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.Requester;
 import io.leme.store.telemetry.CallStages;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,10 +60,12 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private final LongAdder failed = new LongAdder();
 
     private final ReentrantLock lock = new ReentrantLock();
+    private final WriteBudget budget;
     private final ProposalQueue queue;
     private final InFlightEntries inFlight;
     private final WatchBackpressure watchers;
     private boolean closed;
+    private long lastAppliedNanos;
 
     /// Used by the apply thread alone.
     private long applyingNanos = CallStages.NEVER;
@@ -81,7 +86,10 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         this.timeMillis = environment.timeMillis();
         this.completions = environment.completions();
         this.alarm = BatchDelay.Alarm.on(environment.timers());
-        this.queue = new ProposalQueue(limits);
+        this.lastAppliedNanos = ticker.nanos();
+        this.budget = new WriteBudget(ticker, environment.load(), log::roundTripNanos);
+        this.queue =
+                new ProposalQueue(limits, budget, ticker, new RetryAlarm(alarm, this::sendDue));
         this.watchers =
                 new WatchBackpressure(
                         ticker,
@@ -106,7 +114,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     }
 
     @Override
-    public CompletableFuture<Result> propose(Command command, Author author) {
+    public CompletableFuture<Result> propose(Command command, Author author, Requester requester) {
         int bytes = EnvelopeCodec.encodedSize(command);
         // A follower has to take whatever its source has accepted.
         if (bytes > log.maxEntryBytes() - ENVELOPE_OVERHEAD
@@ -118,6 +126,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                 new Proposal(
                         command,
                         author,
+                        requester,
                         bytes + author.encoded().length(),
                         completions.executorFor(command),
                         ticker.nanos(),
@@ -147,9 +156,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         List<InFlightEntry> uncertain;
         lock.lock();
         try {
-            inFlight.entries().stream()
-                    .filter(entry -> entry.submitted)
-                    .forEach(inFlight::releaseSlot);
+            inFlight.entries().stream().filter(entry -> entry.submitted).forEach(inFlight::release);
             uncertain = inFlight.entries().stream().filter(entry -> entry.uncertain).toList();
         } finally {
             lock.unlock();
@@ -180,6 +187,27 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         applyingNanos = ticker.nanos();
     }
 
+    /// Called on the apply thread before the commands of an envelope are executed.
+    ///
+    /// @return takes the index of each command after its execution
+    public IntConsumer executing(Envelope envelope) {
+        boolean lighter = queue.hasLighterCommand(envelope);
+        if (!lighter && envelope.origin() != self) {
+            return _ -> {};
+        }
+        lock.lock();
+        try {
+            if (lighter) {
+                budget.lighterClientWrote();
+            }
+            InFlightEntry entry =
+                    envelope.origin() == self ? inFlight.get(envelope.sequence()) : null;
+            return entry == null ? _ -> {} : entry.timer(ticker);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /// As [WatchBackpressure#delivering].
     public void delivering(int receivers) {
         watchers.delivering(receivers);
@@ -193,14 +221,19 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         }
 
         InFlightEntry entry;
+        BitSet repeated;
         lock.lock();
         try {
-            entry = inFlight.remove(envelope.sequence());
+            entry = inFlight.get(envelope.sequence());
             if (entry == null) {
                 return;
             }
             entry.applyingNanos = applyingNanos;
             entry.appliedNanos = ticker.nanos();
+            lastAppliedNanos = entry.appliedNanos;
+            queue.applied(entry);
+            var _ = inFlight.remove(entry.sequence);
+            repeated = queue.repeatRefused(entry.proposals, results);
         } finally {
             lock.unlock();
         }
@@ -212,7 +245,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                         sendDue();
                     } finally {
                         for (int i = 0; i < results.size(); i++) {
-                            if (executors.get(i).equals(executor)) {
+                            if (executors.get(i).equals(executor) && !repeated.get(i)) {
                                 entry.proposals.get(i).answer(results.get(i));
                             }
                         }
@@ -224,7 +257,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     public int pending() {
         lock.lock();
         try {
-            int pending = queue.size();
+            int pending = queue.size() + queue.heldCount();
             for (InFlightEntry entry : inFlight.entries()) {
                 pending += entry.proposals.size();
             }
@@ -299,7 +332,11 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         lock.lock();
         try {
             entry.uncertain = !committed;
-            inFlight.releaseSlot(entry);
+            if (committed) {
+                inFlight.releaseSlot(entry);
+            } else {
+                inFlight.release(entry);
+            }
         } finally {
             lock.unlock();
         }
@@ -350,9 +387,21 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         long now = ticker.nanos();
         lock.lock();
         try {
+            queue.tick();
+            // A command that left with no time to spare would end with an unknown outcome.
+            long longestHoldNanos = limits.timeout().toNanos() / 8 * 7;
+            StoreError refusal =
+                    now - lastAppliedNanos < longestHoldNanos / 2
+                            ? StoreError.TOO_MANY_REQUESTS
+                            : StoreError.NO_LEADER;
+            for (Proposal late :
+                    queue.removeHeld(held -> now - held.createdNanos() >= longestHoldNanos)) {
+                failures.add(() -> fail(late, refusal));
+            }
             Proposal head = queue.peek();
             while (head != null && isExpired(head, now)) {
                 Proposal late = queue.remove();
+                queue.release(late);
                 failures.add(() -> fail(late, StoreError.NO_LEADER));
                 head = queue.peek();
             }
@@ -376,7 +425,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
             }
         }
         if (allExpired) {
-            inFlight.releaseSlot(entry);
+            inFlight.release(entry);
         }
         return allExpired;
     }

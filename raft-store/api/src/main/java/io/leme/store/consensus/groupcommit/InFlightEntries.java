@@ -35,6 +35,7 @@ final class InFlightEntries {
 
     /// Whether the commands at the head of the queue may leave.
     boolean isNextDue() {
+        queue.admitDue();
         return !queue.isEmpty()
                 && pacing.mayLeave(queue.size(), queue.bytes())
                 && (pacing.isLarge(queue.bytes()) || !watchers.shouldWait());
@@ -49,13 +50,23 @@ final class InFlightEntries {
         return entry;
     }
 
-    /// Removes an entry, and releases its slot.
+    @Nullable InFlightEntry get(long sequence) {
+        return entries.get(sequence);
+    }
+
+    /// Removes an entry, and releases it.
     @Nullable InFlightEntry remove(long sequence) {
         InFlightEntry entry = entries.remove(sequence);
         if (entry != null) {
-            releaseSlot(entry);
+            release(entry);
         }
         return entry;
+    }
+
+    /// Releases its slot and its part of the [WriteBudget], if it still holds them.
+    void release(InFlightEntry entry) {
+        releaseSlot(entry);
+        entry.proposals.forEach(queue::release);
     }
 
     /// Does nothing if the entry holds none.

@@ -1,10 +1,12 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.telemetry.CallStages;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /// A log entry whose commands have no results yet. Guarded by the lock of [GroupCommit].
 final class InFlightEntry {
@@ -27,11 +29,24 @@ final class InFlightEntry {
     /// Whether it is unknown if the entry is in the log.
     boolean uncertain;
 
+    /// Used by the apply thread alone.
+    private long executedNanos;
+
     InFlightEntry(long sequence, List<Proposal> proposals, long leftNanos) {
         this.sequence = sequence;
         this.proposals = proposals;
         this.bytes = proposals.stream().mapToLong(Proposal::bytes).sum();
         this.leftNanos = leftNanos;
+    }
+
+    /// Starts to time the commands. The result takes the index of each after its execution.
+    IntConsumer timer(Ticker ticker) {
+        executedNanos = ticker.nanos();
+        return index -> {
+            long nowNanos = ticker.nanos();
+            proposals.get(index).applyNanos = nowNanos - executedNanos;
+            executedNanos = nowNanos;
+        };
     }
 
     /// Needs no lock.

@@ -4,6 +4,8 @@ import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.Flow;
+import io.leme.store.fairness.Requester;
 import io.leme.store.telemetry.CallStages;
 import io.leme.store.telemetry.StageRecorder;
 import java.util.List;
@@ -16,11 +18,19 @@ import org.jspecify.annotations.Nullable;
 final class Proposal extends CompletableFuture<Result> implements StageRecorder {
     private final Command command;
     private final Author author;
+    private final Requester requester;
+    private final WriteLane lane;
     private final int bytes;
     private final Executor executor;
     private final long createdNanos;
     private final Lock lock;
     private @Nullable InFlightEntry entry;
+
+    /// Is set from admission to release, under the lock.
+    LaneAdmission.@Nullable Charge charge;
+
+    /// Used by the apply thread alone.
+    long applyNanos;
 
     /// @param bytes encoded size of the command and its author
     /// @param executor completes the future
@@ -28,12 +38,15 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
     Proposal(
             Command command,
             Author author,
+            Requester requester,
             int bytes,
             Executor executor,
             long createdNanos,
             Lock lock) {
         this.command = command;
         this.author = author;
+        this.requester = requester;
+        this.lane = WriteLane.of(command, bytes - author.encoded().length());
         this.bytes = bytes;
         this.executor = executor;
         this.createdNanos = createdNanos;
@@ -46,6 +59,18 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
 
     Author author() {
         return author;
+    }
+
+    Requester requester() {
+        return requester;
+    }
+
+    Flow flow() {
+        return requester.flow();
+    }
+
+    WriteLane lane() {
+        return lane;
     }
 
     int bytes() {

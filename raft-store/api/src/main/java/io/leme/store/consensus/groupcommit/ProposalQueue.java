@@ -1,21 +1,61 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.BytePool;
+import io.leme.store.base.Ticker;
+import io.leme.store.command.Envelope;
+import io.leme.store.command.Result;
+import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.error.StoreError;
+import io.leme.store.fairness.Requester;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The commands that wait for a log entry, oldest first. Guarded by the lock of [GroupCommit].
+/// The commands that wait for a log entry. Those of clients may first be *held* by their
+/// [LaneAdmission]. Admitted commands, and the member's own, leave in order.
+///
+/// Guarded by the lock of [GroupCommit].
 final class ProposalQueue {
+    private static final Duration PERIOD = Duration.ofMillis(500);
+
     private final GroupCommitLimits limits;
+    private final Ticker ticker;
+    private final WriteBudget budget;
+    private final Map<WriteLane, LaneAdmission> lanes = new EnumMap<>(WriteLane.class);
     private final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
     private long bytes;
+    private long heldBytes;
+    private long periodStartNanos;
 
-    ProposalQueue(GroupCommitLimits limits) {
+    /// The most expensive lane that holds commands, or the first. It is read without the lock.
+    private volatile WriteLane holding = WriteLane.CONTROL;
+
+    /// @param alarm leads to a call of [#admitDue]
+    ProposalQueue(GroupCommitLimits limits, WriteBudget budget, Ticker ticker, RetryAlarm alarm) {
         this.limits = limits;
+        this.budget = budget;
+        this.ticker = ticker;
+        this.periodStartNanos = ticker.nanos();
+        for (WriteLane lane : WriteLane.values()) {
+            lanes.put(
+                    lane,
+                    new LaneAdmission(
+                            lane, budget, limits.maxQueuedCommands(), ticker, alarm, this::admit));
+        }
     }
 
+    int heldCount() {
+        return lanes.values().stream().mapToInt(LaneAdmission::heldCount).sum();
+    }
+
+    /// The number of admitted commands, to which [#bytes] and [#isEmpty] refer too.
     int size() {
         return proposals.size();
     }
@@ -33,13 +73,97 @@ final class ProposalQueue {
     /// @return false when the queue is full
     boolean offer(Proposal proposal) {
         long spared = proposal.bytes() > BytePool.SMALL_BYTES ? limits.maxQueuedBytes() / 8 : 0;
-        if (proposals.size() >= limits.maxQueuedCommands()
-                || bytes + proposal.bytes() > limits.maxQueuedBytes() - spared) {
+        long freeBytes = limits.maxQueuedBytes() - spared - bytes - heldBytes - proposal.bytes();
+        if (proposals.size() >= limits.maxQueuedCommands() || freeBytes < 0) {
             return false;
         }
+        if (proposal.requester().equals(Requester.MEMBER)) {
+            admit(proposal);
+        } else if (!laneOf(proposal).offer(proposal, freeBytes)) {
+            return false;
+        }
+        heldBytes += proposal.bytes();
+        return true;
+    }
+
+    private void admit(Proposal proposal) {
         proposals.add(proposal);
         bytes += proposal.bytes();
-        return true;
+        heldBytes -= proposal.bytes();
+    }
+
+    void admitDue() {
+        WriteLane last = WriteLane.CONTROL;
+        if (heldBytes > 0) {
+            for (LaneAdmission admission : lanes.values()) {
+                admission.admitDue();
+                last = admission.heldCount() > 0 ? admission.lane() : last;
+            }
+        }
+        holding = last;
+    }
+
+    /// Whether an envelope of any member has a command of a cheaper lane than one that is held
+    /// here. Needs no lock.
+    boolean hasLighterCommand(Envelope envelope) {
+        WriteLane held = holding;
+        return held.compareTo(WriteLane.SMALL) > 0
+                && envelope.commands().stream()
+                        .anyMatch(command ->
+                                WriteLane.of(command, EnvelopeCodec.encodedSize(command))
+                                                .compareTo(held)
+                                        < 0);
+    }
+
+    void applied(InFlightEntry entry) {
+        long flightNanos = entry.appliedNanos - entry.leftNanos;
+        budget.entryApplied(flightNanos);
+        entry.proposals.forEach(proposal -> laneOf(proposal).applied(proposal, flightNanos));
+    }
+
+    /// Queues the commands of clients again that apply has refused, without any effect, because
+    /// those before them had used up the memory of their entry.
+    ///
+    /// @return their indexes
+    BitSet repeatRefused(List<Proposal> applied, List<Result> results) {
+        var repeated = new BitSet();
+        for (int i = 0; i < results.size(); i++) {
+            Proposal proposal = applied.get(i);
+            if (results.get(i) instanceof Result.Rejected refusal
+                    && refusal.error() == StoreError.TOO_MANY_REQUESTS
+                    && !proposal.requester().equals(Requester.MEMBER)
+                    && !proposal.isDone()) {
+                repeated.set(i, offer(proposal));
+            }
+        }
+        return repeated;
+    }
+
+    /// Makes room for held commands, when one that has left is applied or no longer awaited.
+    void release(Proposal proposal) {
+        laneOf(proposal).release(proposal);
+    }
+
+    /// Has to be called several times a second.
+    void tick() {
+        if (ticker.nanos() - periodStartNanos >= PERIOD.toNanos()) {
+            periodStartNanos = ticker.nanos();
+            lanes.values().forEach(LaneAdmission::endPeriod);
+        }
+    }
+
+    /// Removes each flow's oldest held commands as long as they match.
+    List<Proposal> removeHeld(Predicate<Proposal> matches) {
+        List<Proposal> removed = new ArrayList<>();
+        for (LaneAdmission lane : lanes.values()) {
+            removed.addAll(lane.removeHeld(matches));
+        }
+        removed.forEach(proposal -> heldBytes -= proposal.bytes());
+        return removed;
+    }
+
+    private LaneAdmission laneOf(Proposal proposal) {
+        return Objects.requireNonNull(lanes.get(proposal.lane()));
     }
 
     @Nullable Proposal peek() {
@@ -70,6 +194,7 @@ final class ProposalQueue {
 
     List<Proposal> removeAll() {
         List<Proposal> all = new ArrayList<>(proposals);
+        all.addAll(removeHeld(_ -> true));
         proposals.clear();
         bytes = 0;
         return all;

@@ -9,6 +9,7 @@ import io.leme.store.command.Result;
 import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.Requester;
 import io.leme.store.service.CallerAuthenticator;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,8 +18,11 @@ import java.util.concurrent.CompletableFuture;
 public final class CallerProposer implements Proposer {
     private final AuthoredProposer proposer;
     private final CallerAuthenticator callers;
+    private final Requester.Source requesters;
 
-    public CallerProposer(AuthoredProposer proposer, CallerAuthenticator callers) {
+    public CallerProposer(
+            AuthoredProposer proposer, CallerAuthenticator callers, Requester.Source requesters) {
+        this.requesters = requesters;
         this.proposer = proposer;
         this.callers = callers;
     }
@@ -33,10 +37,12 @@ public final class CallerProposer implements Proposer {
     public Proposer bound() {
         Author author = AuthorInterceptor.current();
         if (!callers.isAuthOn()) {
-            return author.isNone() ? proposer : command -> proposer.propose(command, author);
+            Requester requester = requesters.current("");
+            return command -> proposer.propose(command, author, requester);
         }
         try {
             CallerIdentity user = CallerCredentials.caller(callers).identity();
+            Requester requester = requesters.current(user.user());
             Author authenticated =
                     user.user().isEmpty() ? author : author.withStoreUser(user.user());
             return command ->
@@ -44,7 +50,8 @@ public final class CallerProposer implements Proposer {
                             command instanceof Login
                                     ? command
                                     : new CallerCommand(user.user(), user.authRevision(), command),
-                            authenticated);
+                            authenticated,
+                            requester);
         } catch (StoreErrorException refused) {
             // A client whose token has ended may send it along when it logs in again.
             return command ->

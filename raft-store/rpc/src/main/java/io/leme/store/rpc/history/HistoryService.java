@@ -93,7 +93,10 @@ public final class HistoryService extends HistoryGrpc.HistoryImplBase {
 
     private <RespT> void read(
             StreamObserver<RespT> observer, BiFunction<Caller, ReadView, RespT> reader) {
-        var read = asCaller(callers, caller -> keyValues.read(view -> reader.apply(caller, view)));
+        var read =
+                asCaller(
+                        callers,
+                        caller -> keyValues.read(caller, view -> reader.apply(caller, view)));
         Responder.send(read, Function.identity(), observer, current);
     }
 

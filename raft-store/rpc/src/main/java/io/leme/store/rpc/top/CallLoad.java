@@ -89,6 +89,16 @@ record CallLoad(TrafficMeter meter, MethodDescriptor<?, ?> method, CallOrigin or
                     case null, default -> List.of();
                 };
         accesses.forEach(each -> count(each, succeeded));
+        if (origin.wasHeldBack()) {
+            if (accesses.isEmpty()) {
+                countKeyless(TrafficKind.HELD_BACK, size(request));
+            } else {
+                KeyAccess first = accesses.getFirst();
+                count(
+                        new KeyAccess(TrafficKind.HELD_BACK, first.from, first.end, first.bytes),
+                        succeeded);
+            }
+        }
         if (accesses.isEmpty()
                 && !(succeeded && COUNTED_ONLY_ON_FAILURE.contains(method.getServiceName()))) {
             countKeyless(size(request) + responseBytes);
@@ -100,6 +110,10 @@ record CallLoad(TrafficMeter meter, MethodDescriptor<?, ?> method, CallOrigin or
                 READING_METHODS.matcher(method.getBareMethodName()).matches()
                         ? TrafficKind.READS
                         : TrafficKind.WRITES;
+        countKeyless(kind, bytes);
+    }
+
+    private void countKeyless(TrafficKind kind, long bytes) {
         int weight = meter.sample(kind, bytes);
         if (weight > 0) {
             meter.add(kind, rowOfMethod(), origin.name(), weight, bytes);

@@ -1,14 +1,18 @@
 package io.leme.store.rpc.top;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Attributes;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.Context;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.stub.MetadataUtils;
 import io.leme.common.top.ClientName;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.Flow;
+import io.leme.store.fairness.Requester;
 import io.leme.store.rpc.call.AuthorInterceptor;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.CommonName;
@@ -34,6 +38,8 @@ public final class CallOrigin {
     private static final Metadata.Key<byte[]> FORWARDED =
             Metadata.Key.of("leme-origin-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+    static final Context.Key<CallOrigin> CURRENT = Context.key("origin");
+
     private final ServerCall<?, ?> call;
     private final CallerAuthenticator callers;
     private final Optional<String> token;
@@ -41,6 +47,7 @@ public final class CallOrigin {
     private final byte @Nullable [] author;
     private final byte @Nullable [] forwarded;
     private @Nullable ClientName name;
+    private volatile boolean heldBack;
 
     public CallOrigin(ServerCall<?, ?> call, Metadata metadata, CallerAuthenticator callers) {
         this.call = call;
@@ -64,6 +71,46 @@ public final class CallOrigin {
         return address instanceof InetSocketAddress remote && remote.getAddress() != null
                 ? remote.getAddress().getHostAddress()
                 : "";
+    }
+
+    /// Implements [Requester.Source].
+    public static Requester currentRequester(String user) {
+        CallOrigin origin = CURRENT.get();
+        return origin == null
+                ? Requester.MEMBER
+                : new QueuedCall(origin.flow(user), origin, Context.current());
+    }
+
+    /// gRPC cancels the context before it tells the call, and the fast path has only the call.
+    private record QueuedCall(Flow flow, CallOrigin origin, Context context) implements Requester {
+        @Override
+        public boolean isCancelled() {
+            return origin.call.isCancelled() || context.isCancelled();
+        }
+
+        @Override
+        public void heldBack() {
+            origin.heldBack = true;
+        }
+    }
+
+    /// An author does not count, because any client can name one. Forwarded calls have a flow for
+    /// each client's name.
+    private Flow flow(String user) {
+        if (forwarded != null) {
+            return new Flow(user.isEmpty() ? name().address() : user, name().hashCode());
+        }
+        Attributes connection = call.getAttributes();
+        String identity = user.isEmpty() ? CommonName.of(call).orElse("") : user;
+        return new Flow(
+                identity.isEmpty()
+                        ? host(connection.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
+                        : identity,
+                System.identityHashCode(connection));
+    }
+
+    boolean wasHeldBack() {
+        return heldBack;
     }
 
     public ClientName name() {

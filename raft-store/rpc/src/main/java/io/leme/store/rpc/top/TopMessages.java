@@ -32,7 +32,8 @@ final class TopMessages {
                 .setSeconds(traffic.seconds())
                 .setWrites(message(traffic.ranking(TrafficKind.WRITES), pairs))
                 .setReads(message(traffic.ranking(TrafficKind.READS), pairs))
-                .setWatches(message(traffic.ranking(TrafficKind.WATCHES), pairs));
+                .setWatches(message(traffic.ranking(TrafficKind.WATCHES), pairs))
+                .setHeldBack(message(traffic.ranking(TrafficKind.HELD_BACK), pairs));
     }
 
     private static TopRanking.Builder message(Ranking ranking, boolean pairs) {
@@ -110,6 +111,7 @@ final class TopMessages {
                                     case WRITES -> response.getWrites();
                                     case READS -> response.getReads();
                                     case WATCHES -> response.getWatches();
+                                    case HELD_BACK -> response.getHeldBack();
                                 }));
     }
 

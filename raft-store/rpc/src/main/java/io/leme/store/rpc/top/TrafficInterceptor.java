@@ -1,5 +1,7 @@
 package io.leme.store.rpc.top;
 
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -19,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// Counts calls in a [TrafficMeter], while the meter is being read. It runs before the interceptors
 /// that refuse calls, so that a call counts with any outcome.
 ///
-/// A unary call costs one volatile read otherwise. A stream is always prepared, because counting
-/// may begin while it is open.
+/// It also adds the [CallOrigin] to the context, by which requests are queued. A stream is always
+/// prepared for counting, because that may begin while it is open.
 public final class TrafficInterceptor implements ServerInterceptor {
     private final TrafficMeter meter;
     private final CallerAuthenticator callers;
@@ -34,17 +36,18 @@ public final class TrafficInterceptor implements ServerInterceptor {
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata metadata, ServerCallHandler<ReqT, RespT> next) {
         MethodDescriptor.MethodType type = call.getMethodDescriptor().getType();
+        var origin = new CallOrigin(call, metadata, callers);
+        Context named = Context.current().withValue(CallOrigin.CURRENT, origin);
         if (type == MethodDescriptor.MethodType.UNARY && !meter.isCounting()) {
-            return next.startCall(call, metadata);
+            return Contexts.interceptCall(named, call, metadata, next);
         }
-        var load =
-                new CallLoad(
-                        meter, call.getMethodDescriptor(), new CallOrigin(call, metadata, callers));
+        var load = new CallLoad(meter, call.getMethodDescriptor(), origin);
         if (!type.clientSendsOneMessage()) {
             return new CountedRequests<>(next.startCall(call, metadata), load);
         }
         var counted = new CountedCall<>(call, load);
-        return new SimpleForwardingServerCallListener<>(next.startCall(counted, metadata)) {
+        return new SimpleForwardingServerCallListener<>(
+                Contexts.interceptCall(named, counted, metadata, next)) {
             @Override
             public void onMessage(ReqT message) {
                 counted.request = message;

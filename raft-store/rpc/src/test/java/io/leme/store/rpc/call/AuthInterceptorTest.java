@@ -26,6 +26,7 @@ import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.Requester;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrpc;
@@ -171,7 +172,8 @@ class AuthInterceptorTest {
     @Test
     void anEndedTokenHindersNoLogin() throws Exception {
         var done = CompletableFuture.<Result>completedFuture(new Result.Done(1));
-        var proposer = new CallerProposer((_, _) -> done, callers(PATIENCE));
+        var proposer =
+                new CallerProposer((_, _, _) -> done, callers(PATIENCE), _ -> Requester.MEMBER);
         Context call =
                 new CallerCredentials(Optional.of("ended.1"), Optional.empty()).addTo(Context.ROOT);
 

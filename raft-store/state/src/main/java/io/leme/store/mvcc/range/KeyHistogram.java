@@ -66,6 +66,15 @@ public final class KeyHistogram {
         return count;
     }
 
+    /// Whether a range touches two buckets at most.
+    public boolean isNarrow(KeyInterval range) {
+        int tail =
+                range.upperBound()
+                        .map(until -> bucketOf(firstKeys, until))
+                        .orElse(firstKeys.length - 1);
+        return tail - bucketOf(firstKeys, range.from()) <= 1;
+    }
+
     /// The index of the bucket that contains `key`.
     static int bucketOf(Bytes[] firstKeys, Bytes key) {
         int found = Arrays.binarySearch(firstKeys, key);

@@ -1,0 +1,80 @@
+package io.leme.store.consensus.groupcommit;
+
+import io.leme.store.base.Ticker;
+import java.time.Duration;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+
+/// Decides how much work of heavy flows may be between admission and apply, in each [WriteLane].
+/// Nothing overtakes in the log, so every later command waits for that work.
+///
+/// The log is *contended* while a lighter client writes too, through any member. The budget is then
+/// smaller, and a command that exceeds it alone is followed by a pause of its lane. Slow disks and
+/// distant members need more work in flight to stay busy, so they raise the budget.
+///
+/// Costs are in bytes. Guarded by the lock of [GroupCommit].
+final class WriteBudget {
+    /// Converts between time and bytes: about what a member spends on each byte of a large value.
+    static final int NANOS_PER_BYTE = 32;
+
+    static final long CONTENDED_BYTES = 128 << 10;
+    private static final int UNCONTENDED_FACTOR = 6;
+    static final Duration CONTENTION = Duration.ofSeconds(2);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
+
+    /// The most that a pause lasts, in multiples of the command's own time. With idle processors it
+    /// is one.
+    private static final double BUSY_PAUSE_FACTOR = 3;
+
+    private final Ticker ticker;
+    private final DoubleSupplier load;
+    private final LongSupplier roundTripNanos;
+    private long contendedUntilNanos;
+
+    /// The shortest time that an entry has taken outside the network; 0 before the first.
+    private long shortestServiceNanos;
+
+    /// @param load part of all processors' time that was in use lately
+    WriteBudget(Ticker ticker, DoubleSupplier load, LongSupplier roundTripNanos) {
+        this.ticker = ticker;
+        this.load = load;
+        this.roundTripNanos = roundTripNanos;
+        this.contendedUntilNanos = ticker.nanos();
+    }
+
+    long bytes() {
+        long flightBytes = (shortestServiceNanos + roundTripNanos.getAsLong()) / NANOS_PER_BYTE;
+        return Math.max(CONTENDED_BYTES, flightBytes) * (isContended() ? 1 : UNCONTENDED_FACTOR);
+    }
+
+    void lighterClientWrote() {
+        contendedUntilNanos = ticker.nanos() + CONTENTION.toNanos();
+    }
+
+    /// Called when an entry is applied, with the time since it left.
+    void entryApplied(long flightNanos) {
+        long nanos = serviceNanos(flightNanos);
+        if (shortestServiceNanos == 0 || nanos < shortestServiceNanos) {
+            shortestServiceNanos = nanos;
+        }
+    }
+
+    /// The pause after a command of this cost, which grows with its excess over the budget.
+    long pauseNanos(long cost, long flightNanos) {
+        if (cost <= CONTENDED_BYTES || !isContended()) {
+            return 0;
+        }
+        double excess = 1 - (double) bytes() / cost;
+        double factor = 1 + BatchDelay.strain(load.getAsDouble()) * (BUSY_PAUSE_FACTOR - 1);
+        return Math.clamp(
+                (long) (serviceNanos(flightNanos) * excess * factor), 0, MAX_PAUSE.toNanos());
+    }
+
+    private long serviceNanos(long flightNanos) {
+        return Math.max(1, flightNanos - roundTripNanos.getAsLong());
+    }
+
+    private boolean isContended() {
+        return contendedUntilNanos - ticker.nanos() > 0;
+    }
+}
