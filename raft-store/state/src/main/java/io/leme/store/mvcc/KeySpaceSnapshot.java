@@ -21,7 +21,6 @@ import io.leme.store.mvcc.range.RecentPages;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.txn.TxnCheck;
-import io.leme.store.mvcc.txn.TxnMemoryCheck;
 import io.leme.store.mvcc.txn.TxnPath;
 import io.leme.store.storage.CancellableReader;
 import io.leme.store.storage.Reader;
@@ -78,14 +77,15 @@ final class KeySpaceSnapshot {
     Result.TxnDone readOnly(Transaction txn) {
         TxnPath path = TxnPath.decide(txn, keys);
         TxnCheck.checkRanges(path, revisions());
-        new TxnMemoryCheck(keys, position.revision(), MemoryLimit.ofLocalRead()).check(path);
+        MemoryLimit limit =
+                path.isSingleKeyOperation() ? MemoryLimit.none() : MemoryLimit.ofLocalRead();
 
         List<Result> responses = new ArrayList<>();
         for (TxnOperation operation : path.operations()) {
             if (!(operation instanceof Range range)) {
                 throw new IllegalArgumentException("a view runs transactions of ranges only");
             }
-            responses.add(new RangeQuery(keys, range, position.revision()).run());
+            responses.add(new RangeQuery(keys, range, position.revision(), pages).run(limit));
         }
         return new Result.TxnDone(position.revision(), path.succeeded(), responses);
     }

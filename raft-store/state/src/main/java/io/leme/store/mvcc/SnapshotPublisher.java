@@ -4,6 +4,7 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.range.KeyCounter;
+import io.leme.store.mvcc.range.KeyHistogram;
 import io.leme.store.mvcc.range.RecentPages;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Snapshot;
@@ -30,10 +31,11 @@ public final class SnapshotPublisher implements ReadViewSource {
     /// Publishes a state: views that are opened from now on show it. Takes ownership of `snapshot`.
     /// `counter` must hold the counts of its keys.
     public void publish(Snapshot snapshot, StatePosition position, KeyCounter counter) {
+        KeyHistogram histogram = counter.histogram();
+        pages.publishing(position, histogram);
         replaceLatest(
                 new RefCountedSnapshot(
-                        new KeySpaceSnapshot(
-                                snapshot, position, counter.histogram(), pages, withdrawn)));
+                        new KeySpaceSnapshot(snapshot, position, histogram, pages, withdrawn)));
     }
 
     /// Publishes the latest state again from a newer snapshot with the same content. Must not be

@@ -29,36 +29,48 @@ public final class KeyHistogram {
         this.counts = counts;
     }
 
+    /// Consecutive whole buckets, and the number of their keys.
+    record Buckets(KeyInterval range, long keys) {}
+
+    /// The whole buckets in `range` above its first key; null if there are none.
+    @Nullable Buckets within(KeyInterval range) {
+        // The lowest key can't be the end of an interval, where it stands for an open end.
+        Bytes from = range.from().isEmpty() ? KeyInterval.OPEN_END : range.from();
+        int first = bucketOf(firstKeys, from) + 1;
+        int end =
+                range.upperBound()
+                        .map(until -> bucketOf(firstKeys, until))
+                        .orElse(firstKeys.length);
+        if (first >= end) {
+            return null;
+        }
+        long keys = 0;
+        for (int i = first; i < end; i++) {
+            keys += counts.get(i);
+        }
+        Bytes until = end < firstKeys.length ? firstKeys[end] : KeyInterval.OPEN_END;
+        return new Buckets(new KeyInterval(firstKeys[first], until), keys);
+    }
+
     /// Counts the keys of `range` in `rows`, which must be of the same revision as this histogram.
     long count(KeyInterval range, Reader rows) {
+        Buckets whole = within(range);
+        if (whole == null) {
+            return scan(range, rows);
+        }
+        KeyInterval inner = whole.range;
+        long keys = scan(new KeyInterval(range.from(), inner.from()), rows) + whole.keys;
+        return inner.isOpenEnded()
+                ? keys
+                : keys + scan(new KeyInterval(inner.end(), range.end()), rows);
+    }
+
+    private static long scan(KeyInterval range, Reader rows) {
         if (range.isEmpty()) {
             return 0;
         }
-        Bytes until = range.upperBound().orElse(null);
-        int head = bucketOf(firstKeys, range.from());
-        int tail = until == null ? firstKeys.length : bucketOf(firstKeys, until);
-        if (head == tail) {
-            return scan(range.from(), until, rows);
-        }
-
-        long count = scan(range.from(), firstKey(head + 1), rows);
-        for (int i = head + 1; i < tail; i++) {
-            count += counts.get(i);
-        }
-        return tail == firstKeys.length ? count : count + scan(firstKeys[tail], until, rows);
-    }
-
-    /// The first key of a bucket; null above the last one.
-    private @Nullable Bytes firstKey(int bucket) {
-        return bucket < firstKeys.length ? firstKeys[bucket] : null;
-    }
-
-    private static long scan(Bytes from, @Nullable Bytes until, Reader rows) {
-        if (until != null && from.compareTo(until) >= 0) {
-            return 0;
-        }
         long count = 0;
-        try (Cursor live = rows.cursor(Table.LIVE, from, until)) {
+        try (Cursor live = rows.cursor(Table.LIVE, range.from(), range.upperBound().orElse(null))) {
             while (live.next()) {
                 count++;
             }

@@ -3,6 +3,7 @@ package io.leme.store.mvcc.range;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.mvcc.cache.LatestVersionCache;
+import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.LifetimeRow;
 import io.leme.store.mvcc.revision.PastKey;
@@ -75,6 +76,16 @@ public final class KeyReader {
         }
     }
 
+    KeyHistogram histogram() {
+        return histogram.get();
+    }
+
+    /// The rows of the events above revision `after`, up to and including `last`.
+    Cursor events(long after, long last) {
+        return rows.cursor(
+                Table.REVISIONS, EventRow.firstOf(after + 1), EventRow.firstOf(last + 1));
+    }
+
     /// The current number of keys in `range`.
     long count(KeyInterval range) {
         return histogram.get().count(range, rows);
@@ -99,10 +110,25 @@ public final class KeyReader {
     /// @param current the latest revision
     /// @param pages null if nothing is kept for further pages
     KeyCursor at(KeyInterval range, long revision, long current, @Nullable RecentPages pages) {
+        if (revision == current) {
+            return latest(range);
+        }
         // A reader of rows that change meanwhile does not see the lifetimes of its own batch.
         return cache == null && LifetimeRow.areCompleteAfter(revision, rows)
-                ? new LifetimeCursor(rows, range, revision, current, pages)
+                ? new LifetimeCursor(rows, range, revision, current, pages, false)
                 : at(range, revision);
+    }
+
+    /// The same keys of a snapshot from the last to the first; null if the state lacks the
+    /// lifetimes that this takes.
+    @Nullable KeyCursor descending(KeyInterval range, long revision, long current) {
+        if (revision == current) {
+            Bytes until = range.upperBound().orElse(null);
+            return new LatestCursor(rows.reverseCursor(Table.LIVE, range.from(), until), rows);
+        }
+        return LifetimeRow.areCompleteAfter(revision, rows)
+                ? new LifetimeCursor(rows, range, revision, current, null, true)
+                : null;
     }
 
     private Cursor live(KeyInterval range) {

@@ -32,6 +32,8 @@ final class LifetimeCursor implements KeyCursor {
     private final KeyInterval range;
     private final long revision;
     private final long current;
+    private final boolean reverse;
+    private final Comparator<Bytes> order;
     private final Cursor live;
     private final DeletedKeys deleted;
     private final @Nullable RecentPages pages;
@@ -60,20 +62,28 @@ final class LifetimeCursor implements KeyCursor {
     /// @param rows must have all [LifetimeRow]s after `revision`
     /// @param current the revision of `rows`
     /// @param pages null to use no index
+    /// @param reverse whether the keys come from the last to the first
     LifetimeCursor(
             Reader rows,
             KeyInterval range,
             long revision,
             long current,
-            @Nullable RecentPages pages) {
+            @Nullable RecentPages pages,
+            boolean reverse) {
+        this.reverse = reverse;
+        this.order = reverse ? Comparator.reverseOrder() : Comparator.naturalOrder();
         this.rows = rows;
         this.range = range;
         this.revision = revision;
         this.current = current;
         this.pages = pages;
         this.index = pages == null ? null : pages.index(range, revision);
-        this.deleted = new DeletedKeys(revision);
-        this.live = rows.cursor(Table.LIVE, range.from(), range.upperBound().orElse(null));
+        this.deleted = new DeletedKeys();
+        this.live = cursor(Table.LIVE, range.from(), range.upperBound().orElse(null));
+    }
+
+    private Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
+        return reverse ? rows.reverseCursor(table, from, until) : rows.cursor(table, from, until);
     }
 
     @Override
@@ -81,7 +91,7 @@ final class LifetimeCursor implements KeyCursor {
         do {
             advance();
             Bytes deletedKey = deleted.key();
-            if (liveKey != null && (deletedKey == null || liveKey.compareTo(deletedKey) < 0)) {
+            if (liveKey != null && (deletedKey == null || order.compare(liveKey, deletedKey) < 0)) {
                 source = Source.LIVE;
             } else {
                 source = deletedKey == null ? Source.ENDED : Source.DELETED;
@@ -93,7 +103,7 @@ final class LifetimeCursor implements KeyCursor {
     private void advance() {
         switch (source) {
             case NOT_STARTED -> {
-                deleted.open(rows, range, current);
+                deleted.open();
                 advanceLive();
             }
             case LIVE -> advanceLive();
@@ -156,6 +166,11 @@ final class LifetimeCursor implements KeyCursor {
     private StoredVersion seekInPast() {
         Bytes key = key();
         Bytes target = new PastKey(key, revision + 1).toRow();
+        if (reverse && past != null) {
+            // A cursor seeks only forwards.
+            past.close();
+            past = null;
+        }
         boolean found;
         if (past == null) {
             past =
@@ -187,30 +202,25 @@ final class LifetimeCursor implements KeyCursor {
     /// Iterates in key order over the keys of a range that existed at a revision and were deleted
     /// since. It merges the buckets of [LifetimeRow], and also stops at some keys that did not
     /// exist then, so that a page of a long range does not pass all their rows up to its end.
-    private static final class DeletedKeys implements AutoCloseable {
+    private final class DeletedKeys implements AutoCloseable {
         /// So many rows in a row are passed without decoding their keys.
         private static final int MAX_SKIPPED = 64;
 
-        private final long revision;
         private final List<Cursor> opened = new ArrayList<>();
         private final PriorityQueue<Head> heads =
-                new PriorityQueue<>(Comparator.comparing(Head::key));
+                new PriorityQueue<>(Comparator.comparing(Head::key, order));
 
         /// The row at which a bucket stands.
         private record Head(Cursor bucket, Bytes key, boolean existed) {}
 
-        DeletedKeys(long revision) {
-            this.revision = revision;
-        }
-
         /// Goes to the first key. The caller closes this also after a failure.
-        void open(Reader rows, KeyInterval range, long current) {
+        void open() {
             for (LifetimeRow.Bucket bucket : LifetimeRow.bucketsAt(revision, current)) {
                 Bytes until =
                         range.upperBound()
                                 .map(bucket::firstOf)
                                 .orElseGet(() -> bucket.next().firstOf(Bytes.EMPTY));
-                Cursor cursor = rows.cursor(Table.META, bucket.firstOf(range.from()), until);
+                Cursor cursor = cursor(Table.META, bucket.firstOf(range.from()), until);
                 opened.add(cursor);
                 advance(cursor);
             }

@@ -9,19 +9,23 @@ import io.leme.store.command.Range.SortTarget;
 import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.KeySink;
+import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StoredVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Executes one range request on one state of the tables, with etcd's rules for limit, count,
 /// filters and order. The requested revision has been checked before.
 public final class RangeQuery {
+    /// A sort may keep this many keys before their memory is counted.
+    private static final int FEW_KEYS = 10_000;
+
     private final KeyReader keys;
     private final Range request;
 
@@ -44,12 +48,32 @@ public final class RangeQuery {
 
     /// Returns the result with its keys, for callers that know that they fit into memory.
     public Result.Ranged run() {
+        return collect(MemoryLimit.none());
+    }
+
+    /// Returns the result with its keys, and adds their memory to `limit`.
+    public Result.Ranged run(MemoryLimit limit) {
+        boolean keepsFew =
+                request.limit() > 0
+                        && request.limit() <= FEW_KEYS
+                        && request.target() != SortTarget.VALUE;
+        if (order() == null || keepsFew) {
+            return collect(limit);
+        }
+        scanCandidates(
+                (key, bytes) -> limit.require(MemoryLimit.ofRead(key, holdsValues() ? bytes : 0)));
+        return run();
+    }
+
+    private Result.Ranged collect(MemoryLimit limit) {
         List<VersionedKeyValue> kvs = new ArrayList<>();
         Result.Ranged rest =
-                run((key, value, create, mod, version, lease) ->
-                        kvs.add(
-                                new VersionedKeyValue(
-                                        key, Bytes.from(value), create, mod, version, lease)));
+                run((key, value, create, mod, version, lease) -> {
+                    limit.require(MemoryLimit.ofRead(key, value.remaining()));
+                    kvs.add(
+                            new VersionedKeyValue(
+                                    key, Bytes.from(value), create, mod, version, lease));
+                });
         return new Result.Ranged(current, List.copyOf(kvs), rest.count(), rest.more());
     }
 
@@ -63,10 +87,17 @@ public final class RangeQuery {
             return single(target);
         }
         if (request.countOnly()) {
-            return countAll();
+            return result(count(), false);
         }
         Comparator<VersionedKeyValue> order = order();
-        return order == null ? scan(target, true) : sorted(target, order);
+        if (order == null) {
+            return request.keysOnly() ? scanKeys(sink) : scan(sink, true);
+        }
+        KeyCursor reverse =
+                request.target() == SortTarget.KEY && pages != null
+                        ? keys.descending(request.range(), revision(), current)
+                        : null;
+        return reverse == null ? sorted(target, order) : descend(reverse, target);
     }
 
     /// Passes the first keys in key order to `sink`, and does not count the others.
@@ -76,8 +107,10 @@ public final class RangeQuery {
 
     /// Passes all keys that [#run] may hold in memory to `sizes`, in key order and with the lengths
     /// of their values. For a sorted range these are all keys, because any of them may come first.
-    /// Not for empty ranges and count-only requests.
     public void scanCandidates(ObjIntConsumer<Bytes> sizes) {
+        if (request.countOnly() || request.range().isEmpty()) {
+            return;
+        }
         KeySink sink = new ValueSizeSink(sizes);
         var _ = request.range().isSingle() ? single(sink) : scan(sink, false);
     }
@@ -107,43 +140,62 @@ public final class RangeQuery {
         return isLatest() ? keys.latest(key) : keys.at(key, request.revision());
     }
 
-    private Result.Ranged countAll() {
-        try (KeyCursor cursor = cursor(request.range())) {
-            return result(count(0, cursor), false);
-        }
-    }
-
     /// Passes keys to `sink` while they are found.
     private Result.Ranged scan(KeySink sink, boolean withCount) {
         Selection selection = new Selection(request.bounds(), scanLimit(), sink);
-        try (KeyCursor cursor = cursor(request.range())) {
-            long passed = 0;
-            while (!selection.more && cursor.next()) {
-                cursor.passTo(selection);
-                passed++;
-            }
-            if (!selection.more && pages != null && !isLatest()) {
-                pages.finish(request.range(), revision());
-            }
-            if (!withCount) {
-                return result(selection.passed, selection.more);
-            }
-            if (!selection.more) {
-                return result(passed, false);
-            }
-            long count = count(passed, cursor);
-            if (pages != null) {
-                var rest = new KeyInterval(selection.lastKey.successor(), request.range().end());
-                pages.putCount(rest, revision(), count - selection.seenUpToLastKey);
-            }
-            return result(count, true);
+        scan(selection, selection);
+        if (!withCount) {
+            return result(selection.passed, selection.more);
         }
+        if (!selection.more) {
+            return result(selection.seen, false);
+        }
+        long count = count();
+        if (pages != null) {
+            var rest = new KeyInterval(selection.lastKey.successor(), request.range().end());
+            pages.counts().put(rest, revision(), count - selection.seenUpToLastKey);
+        }
+        return result(count, true);
+    }
+
+    /// Passes keys to `sink`, which leads to `selection`, until that has enough.
+    private void scan(Selection selection, KeySink sink) {
+        try (KeyCursor cursor = keys.at(request.range(), revision(), current, pages)) {
+            while (!selection.more && cursor.next()) {
+                cursor.passTo(sink);
+            }
+        }
+        if (!selection.more && pages != null && !isLatest()) {
+            pages.finish(request.range(), revision());
+        }
+    }
+
+    /// Scans without values, so that a whole range can come from the [KeyListCache].
+    private Result.Ranged scanKeys(KeySink sink) {
+        if (pages == null || scanLimit() != Long.MAX_VALUE) {
+            return scan(new KeysOnlySink(sink), true);
+        }
+        var selection = new Selection(request.bounds(), Long.MAX_VALUE, sink);
+        Consumer<KeySink> fromTables = all -> scan(selection, new KeysOnlySink(all));
+        pages.keyLists().read(request.range(), reader(), fromTables, selection);
+        return result(selection.seen, false);
+    }
+
+    private Result.Ranged descend(KeyCursor reverse, KeySink sink) {
+        long limit = request.limit() > 0 ? request.limit() : Long.MAX_VALUE;
+        var selection = new Selection(request.bounds(), limit, sink);
+        try (reverse) {
+            while (!selection.more && reverse.next()) {
+                reverse.passTo(selection);
+            }
+        }
+        return result(selection.more ? count() : selection.seen, selection.more);
     }
 
     private Result.Ranged sorted(KeySink sink, Comparator<VersionedKeyValue> order) {
         SortedRangeCollector collector = new SortedRangeCollector(request, order);
         boolean sortsValues = request.target() == SortTarget.VALUE;
-        long count = scan(sortsValues ? collector : new KeysOnlySink(collector), true).count();
+        long count = (sortsValues ? scan(collector, true) : scanKeys(collector)).count();
         List<VersionedKeyValue> sorted = collector.sorted();
         boolean more = request.limit() > 0 && sorted.size() > request.limit();
         for (VersionedKeyValue kv : more ? sorted.subList(0, (int) request.limit()) : sorted) {
@@ -167,26 +219,16 @@ public final class RangeQuery {
     }
 
     /// Counts all keys of the range.
-    ///
-    /// @param passed the number of keys that `cursor` has already passed
-    private long count(long passed, KeyCursor cursor) {
-        OptionalLong known =
-                pages == null ? OptionalLong.empty() : pages.count(request.range(), revision());
-        if (known.isPresent()) {
-            return known.getAsLong();
+    private long count() {
+        if (pages != null) {
+            return pages.counts().count(request.range(), reader());
         }
-        if (isLatest()) {
-            return keys.count(request.range());
-        }
-        long count = passed;
-        while (cursor.next()) {
-            count++;
-        }
-        return count;
+        return isLatest() ? keys.count(request.range()) : reader().scanCount(request.range());
     }
 
-    private KeyCursor cursor(KeyInterval range) {
-        return isLatest() ? keys.latest(range) : keys.at(range, request.revision(), current, pages);
+    private RevisionReader reader() {
+        long compacted = pages == null ? revision() : pages.compactRevision();
+        return new RevisionReader(keys, revision(), new RevisionWindow(current, compacted));
     }
 
     private long revision() {

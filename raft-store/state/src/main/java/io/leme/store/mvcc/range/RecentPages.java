@@ -1,49 +1,57 @@
 package io.leme.store.mvcc.range;
 
-import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Reader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// Caches what the next page of a range needs: the number of keys in the rest of the range, and its
-/// [EventIndex]. A client asks for the next page from just after its last key and at the same
-/// revision, where keys could only be counted one by one. Both stay true, because a revision never
-/// changes.
+/// Caches what the next page of a range, or the next request for it, needs: numbers of keys, lists
+/// of keys, and the [EventIndex]. A client asks for the next page from just after its last key and
+/// at the same revision. All of it stays true, because a revision never changes.
 ///
 /// Threads: any.
 public final class RecentPages {
-    private static final int SLOTS = 256;
+
     private static final int MAX_KEY_BYTES = 1024;
     private static final int FILLED_INDEXES = 2;
 
     /// A discarded index stays known, or concurrent lists would each build a new one for each page.
     private static final int KNOWN_INDEXES = 32;
 
-    private final AtomicReferenceArray<@Nullable Remainder> slots =
-            new AtomicReferenceArray<>(SLOTS);
+    private final RangeCounts counts = new RangeCounts();
+    private final KeyListCache keyLists = new KeyListCache(StoreBudget.ofHeap().rangeBytes() / 2);
+    private volatile long compactRevision = -1;
+
+    /// The latest revision, which only the publishing thread uses.
+    private long publishedRevision = Long.MAX_VALUE;
 
     /// From the newest to the oldest.
     private final List<EventIndex> indexes = new ArrayList<>();
 
-    private record Remainder(KeyInterval range, long revision, long count) {}
-
-    /// May replace the number of another range.
-    void putCount(KeyInterval range, long revision, long count) {
-        if (hasShortBounds(range)) {
-            slots.set(slot(range.from(), revision), new Remainder(range, revision, count));
+    /// Has to be called before a state is published.
+    public void publishing(StatePosition position, KeyHistogram histogram) {
+        compactRevision = position.compactRevision();
+        // A follower's state may hold a part of the next revision until its revision advances.
+        if (position.revision() > publishedRevision) {
+            counts.published(position, histogram);
         }
+        publishedRevision = position.revision();
     }
 
-    OptionalLong count(KeyInterval range, long revision) {
-        Remainder known = slots.get(slot(range.from(), revision));
-        return known != null && known.revision() == revision && known.range().equals(range)
-                ? OptionalLong.of(known.count())
-                : OptionalLong.empty();
+    /// No published state lacks events above this revision.
+    long compactRevision() {
+        return compactRevision;
+    }
+
+    RangeCounts counts() {
+        return counts;
+    }
+
+    KeyListCache keyLists() {
+        return keyLists;
     }
 
     /// Builds an index and keeps it, for which an older one may be discarded. It stays empty if the
@@ -84,11 +92,7 @@ public final class RecentPages {
                 .orElse(null);
     }
 
-    private static boolean hasShortBounds(KeyInterval range) {
+    static boolean hasShortBounds(KeyInterval range) {
         return range.from().length() <= MAX_KEY_BYTES && range.end().length() <= MAX_KEY_BYTES;
-    }
-
-    private static int slot(Bytes from, long revision) {
-        return Math.floorMod(from.longHash() + revision, SLOTS);
     }
 }

@@ -10,7 +10,6 @@ import io.leme.store.command.TxnOperation;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.range.RangeQuery;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
@@ -37,21 +36,9 @@ public final class TxnMemoryCheck {
 
     /// @throws io.leme.store.error.StoreErrorException when the transaction exceeds the limit
     public void check(TxnPath path) {
-        if (!isSingleKeyOperation(path.operations())) {
+        if (!path.isSingleKeyOperation()) {
             add(path);
         }
-    }
-
-    /// A single operation on a single key, which is the usual case, takes no more memory than
-    /// without a transaction.
-    private static boolean isSingleKeyOperation(List<TxnOperation> operations) {
-        return operations.size() == 1
-                && switch (operations.getFirst()) {
-                    case Put put -> true;
-                    case Range range -> range.range().isSingle();
-                    case DeleteRange delete -> delete.range().isSingle();
-                    case Transaction inner -> false;
-                };
     }
 
     private void add(TxnPath path) {

@@ -1,6 +1,9 @@
 package io.leme.store.mvcc.txn;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Put;
+import io.leme.store.command.Range;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
 import io.leme.store.command.TxnCompare.Operand;
@@ -29,6 +32,18 @@ public record TxnPath(boolean succeeded, List<TxnOperation> operations, List<Txn
             }
         }
         return new TxnPath(succeeded, operations, nested);
+    }
+
+    /// A single operation on a single key, which is the usual case, takes no more memory than
+    /// without a transaction.
+    public boolean isSingleKeyOperation() {
+        return operations.size() == 1
+                && switch (operations.getFirst()) {
+                    case Put _ -> true;
+                    case Range range -> range.range().isSingle();
+                    case DeleteRange delete -> delete.range().isSingle();
+                    case Transaction _ -> false;
+                };
     }
 
     private static boolean allHold(List<TxnCompare> compares, KeyReader before) {
