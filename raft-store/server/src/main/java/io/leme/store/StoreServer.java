@@ -374,6 +374,7 @@ public final class StoreServer implements AutoCloseable {
         var _ = published.thenRun(() -> following.requireFlag(events, halt));
         membership.compareClocks(log.clock);
         var upgrade = membership.upgradeFormat(events.counts(), log.proposals, log.clock);
+        factory.join(upgrade);
         return new ServiceStage(services, membership, upgrade);
     }
 

@@ -3,4 +3,9 @@ package io.leme.store.command;
 import io.leme.store.base.KeyInterval;
 
 /// Deletes all keys of the range in one revision. If there are none, the revision does not change.
-public record DeleteRange(KeyInterval range, boolean prevKv) implements Command, TxnOperation {}
+public record DeleteRange(KeyInterval range, boolean prevKv) implements Command, TxnOperation {
+    /// Whether it may delete more than fits into memory, because its result holds none of that.
+    public boolean mayBeLarge() {
+        return !range.isSingle() && !prevKv;
+    }
+}

@@ -45,6 +45,10 @@ public record Range(
         }
     }
 
+    public Range atRevision(long other) {
+        return new Range(range, limit, other, order, target, keysOnly, countOnly, bounds);
+    }
+
     /// Reads all keys of `range` at the latest revision, in key order.
     public static Range of(KeyInterval range) {
         return new Range(

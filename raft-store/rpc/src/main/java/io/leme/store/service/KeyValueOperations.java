@@ -11,6 +11,7 @@ import io.leme.store.command.Transaction;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.mvcc.HistoryHold;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import java.time.Duration;
@@ -39,6 +40,7 @@ public final class KeyValueOperations {
     private final Proposer proposer;
     private final ReadIndex readIndex;
     private final ReadViewSource views;
+    private final Supplier<HistoryHold> holds;
     private final Supplier<CompletableFuture<Void>> compactionSwept;
     private final ReadLane.Threads reads;
     private final Predicate<KeyInterval> isNarrow;
@@ -55,6 +57,7 @@ public final class KeyValueOperations {
             Proposer proposer,
             ReadIndex readIndex,
             ReadViewSource views,
+            Supplier<HistoryHold> holds,
             Supplier<CompletableFuture<Void>> compactionSwept,
             ReadLane.Threads reads,
             Predicate<KeyInterval> isNarrow,
@@ -62,6 +65,7 @@ public final class KeyValueOperations {
         this.proposer = proposer;
         this.readIndex = readIndex;
         this.views = views;
+        this.holds = holds;
         this.compactionSwept = compactionSwept;
         this.reads = reads;
         this.isNarrow = isNarrow;
@@ -157,7 +161,11 @@ public final class KeyValueOperations {
                                 return view.readOnly(txn);
                             }));
         }
-        return proposer.propose(txn);
+        if (txn.hasFewKeys()) {
+            return proposer.propose(txn);
+        }
+        Executor lane = reads.forCurrentCall(ReadLane.TRANSACTIONS, caller);
+        return new DeferredRangeReader(proposer, holds, lane).run(txn);
     }
 
     /// A nested transaction counts as a write, as in etcd.

@@ -50,6 +50,7 @@ class ReadBatcherTest {
                         viewsOpened++;
                         return publisher.open();
                     },
+                    publisher::hold,
                     CompletableFuture::new,
                     (_, _) -> longReads::add,
                     publisher::isNarrow,

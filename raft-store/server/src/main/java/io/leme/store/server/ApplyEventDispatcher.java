@@ -2,6 +2,7 @@ package io.leme.store.server;
 
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.auth.SimpleTokenProvider;
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Result;
 import io.leme.store.consensus.groupcommit.GroupCommit;
@@ -75,9 +76,9 @@ public final class ApplyEventDispatcher implements ApplyObserver {
     }
 
     @Override
-    public boolean needsPreviousValues() {
+    public boolean needsPreviousValue(Bytes key) {
         WatchHub target = hub;
-        return target != null && target.needsPreviousValues();
+        return target != null && target.needsPreviousValue(key);
     }
 
     @Override

@@ -74,9 +74,8 @@ public final class MembershipTasks {
         this.members = members;
         this.threads = threads;
         this.state = state;
-        // A follower raises the format further by itself.
-        this.maxFormat =
-                Math.min(StateFormat.TIME_LIMITS, settings.member().maintenance().maxFormat());
+
+        this.maxFormat = Math.min(StateFormat.LATEST, settings.member().maintenance().maxFormat());
         Leadership leadership = node.leadership();
         Membership log = node.membership();
         PeerCalls peers = node.peerCalls();

@@ -26,9 +26,11 @@ import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.KeyValueOperations;
+import io.leme.store.service.LargeDeletionProposer;
 import io.leme.store.service.LeaseOperations;
 import io.leme.store.service.ReadLane;
 import io.leme.store.service.UsersAndRoles;
+import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.maintenance.Alarms;
 import io.leme.store.service.maintenance.AutoCompactor;
@@ -42,6 +44,7 @@ import io.leme.store.service.maintenance.MemberHashes;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.storage.Reader;
+import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.watch.WatchHub;
 import java.io.IOException;
@@ -50,6 +53,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /// Creates the services that a member offers to its clients, and schedules their periodic tasks.
@@ -64,6 +68,7 @@ public final class ServiceFactory {
     private final BoundedExecutor hashing;
     private final RandomGenerator random;
     private final Optional<Follower> follower;
+    private final CompletableFuture<FormatUpgrade> upgrade = new CompletableFuture<>();
     private Optional<InitialCorruptionCheck> initialCheck = Optional.empty();
 
     /// @param proposer proposes for the member itself, not for a client
@@ -99,8 +104,10 @@ public final class ServiceFactory {
                         signed.<TokenProvider>map(each -> each).orElse(tokens),
                         new CallerAuthenticator.Lag(
                                 () -> state.applied().index(), timeout, threads.answers));
+        var deleting =
+                new LargeDeletionProposer(proposer, state::format, this::allowLargeDeletions);
         CallerProposer asCaller =
-                new CallerProposer(proposer, callers, CallOrigin::currentRequester);
+                new CallerProposer(deleting, callers, CallOrigin::currentRequester);
         LeaseOperations leases = leases(asCaller, clock);
         Members members = members(asCaller);
         follower.ifPresent(it -> leases.wrapRenewals(it::renewer));
@@ -132,12 +139,22 @@ public final class ServiceFactory {
                         settings.member().security().writerIdentity()));
     }
 
+    /// Sets the upgrade, which is created later because it needs the services.
+    public void join(FormatUpgrade created) {
+        upgrade.complete(created);
+    }
+
+    private CompletableFuture<?> allowLargeDeletions() {
+        return upgrade.thenCompose(it -> it.raiseTo(StateFormat.LARGE_DELETIONS));
+    }
+
     private KeyValueOperations keyValues(Proposer asCaller, ReadIndex readIndex) {
         ReadViewSource views = follower.<ReadViewSource>map(it -> it::openView).orElse(state);
         return new KeyValueOperations(
                 asCaller,
                 readIndex,
                 views,
+                state::hold,
                 state::compactionCompleted,
                 (lane, caller) ->
                         threads.reader(lane, CallOrigin.currentRequester(caller.identity().user())),

@@ -1,17 +1,16 @@
 package io.leme.store.apply;
 
 import io.leme.store.auth.AuthState;
+import io.leme.store.base.Bytes;
 import io.leme.store.base.DamagedDataException;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.base.MalformedBytesException;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowState;
-import io.leme.store.command.Result;
-import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.mvcc.HistoryHold;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.SnapshotPublisher;
@@ -22,6 +21,7 @@ import io.leme.store.mvcc.compaction.CompactionSweeper;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.mvcc.txn.LargeDeletion;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
@@ -35,10 +35,10 @@ import io.leme.store.storage.memtable.MemTableBackend;
 import io.leme.store.storage.space.UnflushedRows;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The state machine: applies log entries to the tables and publishes the results.
 ///
@@ -59,6 +59,7 @@ public final class Applier
     private final BackendFactory backends;
     private final CommandAdmission admission = new CommandAdmission();
     private final ApplyObserver observer;
+    private final Predicate<Bytes> withPrevious;
     private final StateDamage damage;
     private final LatestVersionCache latest = LatestVersionCache.sizedForHeap();
     private final ReadAhead readAhead = new ReadAhead(latest);
@@ -67,6 +68,9 @@ public final class Applier
 
     /// Guards the written data together with `position`, so that both belong to the same entry.
     private final Object writeLock = new Object();
+
+    /// Keeps checkpoints from copying a part of a [LargeDeletion].
+    private final Object checkpointLock = new Object();
 
     private volatile MemTableBackend backend;
     private volatile CompactionSweeper sweeper;
@@ -108,6 +112,7 @@ public final class Applier
         this.directory = new StateDirectory(root);
         this.backends = backends;
         this.observer = observer;
+        this.withPrevious = observer::needsPreviousValue;
         startOn(StateRecovery.open(directory, backends));
         load();
     }
@@ -123,8 +128,9 @@ public final class Applier
         sweeper = new CompactionSweeper(backend, compactionStats);
         // Set first, so that a reader of the new position also sees its origin.
         cluster = ClusterRows.of(backend);
-        position = StatePosition.read(backend);
         counter = KeyCounter.of(backend);
+        LargeDeletion.unfinished(backend).ifPresent(this::finish);
+        position = StatePosition.read(backend);
         admission.load(backend);
         synchronized (writeLock) {
             withheld = false;
@@ -160,23 +166,27 @@ public final class Applier
         FollowState before = admission.follow().state();
         sweeper.requireHealthy();
         int entryBytes = bytes.remaining();
-        List<Envelope> envelopes = decode(entry, bytes);
-        boolean withPrevious = observer.needsPreviousValues();
+        List<Envelope> envelopes = EntryExecutor.decode(entry, bytes);
+
         readAhead.load(envelopes, withPrevious, backend::snapshot);
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(StateFormat.known(backend, format()), batch);
         var executor = new EntryExecutor(entry, admission, rows, latest, counter, timed(envelopes));
-        if (!withPrevious) {
-            executor.skipPreviousValues();
-        }
-        List<List<Result>> results = new ArrayList<>(envelopes.size());
+        executor.readPreviousValuesOf(withPrevious);
+
         for (Envelope envelope : envelopes) {
-            results.add(executor.run(envelope, observer.executing(envelope)));
+            executor.run(envelope, observer.executing(envelope));
         }
         StatePosition after = executor.finish();
         counter.writeCounts(rows);
         rows.seal();
-        write(after, batch);
+        LargeDeletion deletion = executor.largeDeletion();
+        if (deletion == null) {
+            write(after, batch);
+        } else {
+            writeInParts(after, batch, deletion);
+            executor.largeDeletionEnded(deletion.result(position.revision()));
+        }
         if (executor.changesCluster()) {
             cluster = ClusterRows.of(backend);
         }
@@ -189,21 +199,27 @@ public final class Applier
             observer.changed(executor.changes());
         }
         executor.notifyObserver(observer);
-        notifyOfFollowing(before);
-        for (int i = 0; i < results.size(); i++) {
-            observer.applied(envelopes.get(i), results.get(i));
+        admission.follow().announce(before, observer);
+        for (int i = 0; i < envelopes.size(); i++) {
+            observer.applied(envelopes.get(i), executor.results().get(i));
         }
         backpressure.applied(entryBytes, backend);
     }
 
-    private void notifyOfFollowing(FollowState before) {
-        FollowState after = admission.follow().state();
-        if (after.generation() != before.generation()) {
-            observer.historyBroken();
+    private void writeInParts(StatePosition begun, Batch batch, LargeDeletion deletion) {
+        synchronized (checkpointLock) {
+            synchronized (writeLock) {
+                withheld = true;
+            }
+            begun.writeTo(batch);
+            backend.write(batch);
+            finish(deletion);
         }
-        if (after.isFollower() || !after.equals(before)) {
-            observer.followed();
-        }
+        write(StatePosition.read(backend), backend.newBatch());
+    }
+
+    private void finish(LargeDeletion deletion) {
+        new LargeDeletionWriter(backend, latest, counter, backpressure).finish(deletion);
     }
 
     /// The present position with the time of the next entry.
@@ -212,15 +228,6 @@ public final class Applier
         return format() < StateFormat.STAMPS
                 ? before
                 : before.withTime(Envelope.timeOfEntry(envelopes, before.timeMillis()));
-    }
-
-    private static List<Envelope> decode(LogPosition entry, ByteBuffer bytes) {
-        try {
-            return EnvelopeCodec.decode(bytes);
-        } catch (MalformedBytesException e) {
-            throw new MalformedBytesException(
-                    "log entry %d cannot be read".formatted(entry.index()), e);
-        }
     }
 
     @Override
@@ -259,6 +266,11 @@ public final class Applier
         return publisher.open();
     }
 
+    /// As [SnapshotPublisher#hold].
+    public HistoryHold hold() {
+        return publisher.hold();
+    }
+
     @Override
     public LogPosition applied() {
         return logPosition(position);
@@ -287,20 +299,15 @@ public final class Applier
 
     @Override
     public LogPosition checkpoint(Path target, Runnable progress) {
-        backend.checkpoint(target);
-        try (Backend copy = backends.open(target)) {
-            copy.verifyCopy(_ -> progress.run());
-            return logPosition(StatePosition.read(copy));
-        } catch (CorruptionException inCopy) {
-            // Only the live files show whether this member is damaged, or just the copy.
-            backend.verify(VerificationProgress.NONE);
-            throw inCopy;
-        }
+        checkpointUnverified(target);
+        return logPosition(StateDamage.verifyCopy(target, backend, backends, progress));
     }
 
     /// Writes a checkpoint without reading its tables, for a caller that only returns to it.
     public void checkpointUnverified(Path target) {
-        backend.checkpoint(target);
+        synchronized (checkpointLock) {
+            backend.checkpoint(target);
+        }
     }
 
     /// Checks each file of the state once against its checksums, and pauses after each to keep the
@@ -314,7 +321,7 @@ public final class Applier
 
     @Override
     public void receive(Path replacement) {
-        requireNewer(replacement);
+        StateRecovery.requireNewer(replacement, () -> position.appliedIndex(), backends);
         directory.receive(replacement);
     }
 
@@ -346,7 +353,7 @@ public final class Applier
         directory.swap();
         startOn(backends.open(directory.current()));
         load();
-        notifyOfFollowing(before);
+        admission.follow().announce(before, observer);
         observer.replaced();
     }
 
@@ -354,16 +361,6 @@ public final class Applier
         sweeper.close();
         synchronized (writeLock) {
             publisher.withdraw();
-        }
-    }
-
-    /// Also verifies the replacement, before the current state is given up.
-    private void requireNewer(Path replacement) {
-        long offered = StateRecovery.appliedIn(replacement, backends::openVerified);
-        if (offered < position.appliedIndex()) {
-            throw new IllegalArgumentException(
-                    "state at entry %d would replace state at entry %d"
-                            .formatted(offered, position.appliedIndex()));
         }
     }
 

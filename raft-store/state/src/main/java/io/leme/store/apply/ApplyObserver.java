@@ -1,5 +1,6 @@
 package io.leme.store.apply;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Result;
 import io.leme.store.mvcc.revision.RevisionEvents;
@@ -23,9 +24,9 @@ public interface ApplyObserver {
         return _ -> {};
     }
 
-    /// Asked before an entry is applied: whether its events should have their previous values, also
-    /// those that take a read. Neither the state nor a result depends on the answer.
-    default boolean needsPreviousValues() {
+    /// Asked while an entry is applied: whether an event of `key` should have its previous value
+    /// even if that takes a read. Neither the state nor a result depends on the answer.
+    default boolean needsPreviousValue(Bytes key) {
         return true;
     }
 

@@ -2,6 +2,8 @@ package io.leme.store.apply;
 
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.SimpleTokenProvider;
+import io.leme.store.base.Bytes;
+import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
@@ -22,6 +24,7 @@ import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
+import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -33,13 +36,18 @@ import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.revision.TimeLimits;
 import io.leme.store.mvcc.txn.KeySpaceWriter;
+import io.leme.store.mvcc.txn.LargeDeletion;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.StateFormat;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Executes the commands of one log entry in order, against one [IndexedBatch], and collects the
 /// notifications to send when it is written.
@@ -53,6 +61,12 @@ final class EntryExecutor {
     private final LeaseTable leases;
     private final KeySpaceWriter keys;
     private final List<Consumer<ApplyObserver>> notifications = new ArrayList<>();
+    private final List<List<Result>> results = new ArrayList<>();
+    private final long compactedBefore;
+
+    /// Replaces the result of the command that has begun a [LargeDeletion].
+    private @Nullable Consumer<Result> largeDeletionResult;
+
     private boolean changesCluster;
     private long timeLimitMillis = Long.MAX_VALUE;
 
@@ -65,27 +79,56 @@ final class EntryExecutor {
             KeyCounter counter,
             StatePosition before) {
         this.entry = entry;
+        this.compactedBefore = before.compactRevision();
         this.admission = admission;
         this.rows = rows;
         this.leases = new LeaseTable(rows);
         this.keys = new KeySpaceWriter(rows, latest, counter, leases, before);
     }
 
-    /// As [KeySpaceWriter#skipPreviousValues].
-    void skipPreviousValues() {
-        keys.skipPreviousValues();
+    static List<Envelope> decode(LogPosition entry, ByteBuffer bytes) {
+        try {
+            return EnvelopeCodec.decode(bytes);
+        } catch (MalformedBytesException e) {
+            throw new MalformedBytesException(
+                    "log entry %d cannot be read".formatted(entry.index()), e);
+        }
     }
 
-    /// Returns one result for each command. A refused command changes nothing.
-    List<Result> run(Envelope envelope, IntConsumer executed) {
+    /// As [KeySpaceWriter#readPreviousValuesOf].
+    void readPreviousValuesOf(Predicate<Bytes> wanted) {
+        keys.readPreviousValuesOf(wanted);
+    }
+
+    /// Adds one result for each command to the [#results]. A refused command changes nothing.
+    void run(Envelope envelope, IntConsumer executed) {
         List<Command> commands = envelope.commands();
-        List<Result> results = new ArrayList<>(commands.size());
+        List<Result> own = new ArrayList<>(commands.size());
         for (int i = 0; i < commands.size(); i++) {
             keys.setAuthor(envelope.authors().get(i));
-            results.add(run(commands.get(i)));
+            own.add(run(commands.get(i)));
+            if (largeDeletionResult == null && keys.largeDeletion() != null) {
+                int index = i;
+                largeDeletionResult = result -> own.set(index, result);
+            }
             executed.accept(i);
         }
+        results.add(own);
+    }
+
+    /// The results of each envelope, which are final when the entry is written.
+    List<List<Result>> results() {
         return results;
+    }
+
+    /// As [KeySpaceWriter#largeDeletion].
+    @Nullable LargeDeletion largeDeletion() {
+        return keys.largeDeletion();
+    }
+
+    void largeDeletionEnded(Result result) {
+        Objects.requireNonNull(largeDeletionResult).accept(result);
+        notifications.addFirst(ApplyObserver::skippedEvents);
     }
 
     private Result run(Command command) {
@@ -226,6 +269,9 @@ final class EntryExecutor {
 
     /// Writes the last rows of the entry, and returns the position after it.
     StatePosition finish() {
+        if (keys.compactRevision() != compactedBefore) {
+            results.forEach(own -> own.replaceAll(keys::readCompactedRanges));
+        }
         StatePosition after = keys.position(entry.index(), entry.term());
         if (timeLimitMillis < after.timeMillis()) {
             after = after.withTime(timeLimitMillis);

@@ -30,6 +30,16 @@ public record FollowRow(FollowState state, long nextSub, boolean clearing) {
         return nextSub == 0 && state.phase() != FollowState.Phase.IMPORTING;
     }
 
+    /// Tells `observer` what has happened since the state was `before`.
+    void announce(FollowState before, ApplyObserver observer) {
+        if (state.generation() != before.generation()) {
+            observer.historyBroken();
+        }
+        if (state.isFollower() || !state.equals(before)) {
+            observer.followed();
+        }
+    }
+
     Bytes toRow() {
         var row = new ArrayOutput(128);
         FollowCodec.writeState(state, row);

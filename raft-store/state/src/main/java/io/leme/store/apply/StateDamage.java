@@ -1,8 +1,13 @@
 package io.leme.store.apply;
 
 import io.leme.store.base.DamagedDataException;
+import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.StorageException;
+import io.leme.store.storage.VerificationProgress;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -33,5 +38,18 @@ final class StateDamage {
     private static DamagedDataException damage(CorruptionException found) {
         return new DamagedDataException(
                 DamagedDataException.Part.STATE, String.valueOf(found.getMessage()), found);
+    }
+
+    /// Verifies a checkpoint of `live`, and returns its position.
+    static StatePosition verifyCopy(
+            Path checkpoint, Backend live, BackendFactory backends, Runnable progress) {
+        try (Backend copy = backends.open(checkpoint)) {
+            copy.verifyCopy(_ -> progress.run());
+            return StatePosition.read(copy);
+        } catch (CorruptionException inCopy) {
+            // Only the live files show whether this member is damaged, or just the copy.
+            live.verify(VerificationProgress.NONE);
+            throw inCopy;
+        }
     }
 }

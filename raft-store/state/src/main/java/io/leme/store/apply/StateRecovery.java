@@ -8,6 +8,7 @@ import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.files.StateDirectory;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 /// Opens the state of a member at its start, also after a crash while it was being replaced.
 final class StateRecovery {
@@ -50,6 +51,17 @@ final class StateRecovery {
             directory.swap();
         } else {
             directory.drop();
+        }
+    }
+
+    /// Also verifies the replacement, before the current state is given up.
+    static void requireNewer(Path replacement, LongSupplier appliedIndex, BackendFactory backends) {
+        long offered = appliedIn(replacement, backends::openVerified);
+        long applied = appliedIndex.getAsLong();
+        if (offered < applied) {
+            throw new IllegalArgumentException(
+                    "state at entry %d would replace state at entry %d"
+                            .formatted(offered, applied));
         }
     }
 

@@ -4,6 +4,7 @@ import io.leme.store.command.Fence;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.mvcc.txn.LargeDeletion;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
@@ -45,6 +46,10 @@ public record StateRestore(long revisionBump, boolean markCompacted, long leastR
     public void run(Backend backend) {
         if (!FollowRow.read(backend).isComplete()) {
             throw new StorageException("the state is a follower's incomplete copy of its source");
+        }
+        if (LargeDeletion.unfinished(backend).isPresent()) {
+            throw new StorageException(
+                    "the state is in the middle of a deletion: start its member");
         }
         StatePosition before = StatePosition.read(backend);
         long revision = Math.max(leastRevision, Math.addExact(before.revision(), revisionBump));

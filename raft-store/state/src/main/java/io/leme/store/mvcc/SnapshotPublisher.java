@@ -8,6 +8,8 @@ import io.leme.store.mvcc.range.KeyHistogram;
 import io.leme.store.mvcc.range.RecentPages;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Snapshot;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotPublisher implements ReadViewSource {
     private final LongAdder openedViews = new LongAdder();
     private final LongAdder closedViews = new LongAdder();
+    private final Set<HistoryHold> holds = ConcurrentHashMap.newKeySet();
     private volatile @Nullable RefCountedSnapshot latest;
 
     /// Shared by all snapshots of the same state.
@@ -31,6 +34,11 @@ public final class SnapshotPublisher implements ReadViewSource {
     /// Publishes a state: views that are opened from now on show it. Takes ownership of `snapshot`.
     /// `counter` must hold the counts of its keys.
     public void publish(Snapshot snapshot, StatePosition position, KeyCounter counter) {
+        RefCountedSnapshot before = latest;
+        if (before != null
+                && before.snapshot().position().compactRevision() != position.compactRevision()) {
+            holds.forEach(HistoryHold::pinLatest);
+        }
         KeyHistogram histogram = counter.histogram();
         pages.publishing(position, histogram);
         replaceLatest(
@@ -53,6 +61,7 @@ public final class SnapshotPublisher implements ReadViewSource {
     /// done. Long reads are cancelled with STOPPED.
     public void withdraw() {
         replaceLatest(null);
+        holds.forEach(HistoryHold::close);
         pages = new RecentPages();
         withdrawn.set(true);
         withdrawn = new AtomicBoolean();
@@ -95,6 +104,17 @@ public final class SnapshotPublisher implements ReadViewSource {
     public boolean isNarrow(KeyInterval keys) {
         RefCountedSnapshot current = latest;
         return current != null && current.snapshot().isNarrow(keys);
+    }
+
+    /// Begins a hold, which the caller closes. It also ends when the state is withdrawn.
+    public HistoryHold hold() {
+        var hold = new HistoryHold(this);
+        holds.add(hold);
+        return hold;
+    }
+
+    void released(HistoryHold hold) {
+        holds.remove(hold);
     }
 
     /// Approximate number of open views.

@@ -28,8 +28,12 @@ public final class StateFormat {
     /// A follower keeps notes about its source, and stages a snapshot before it drops its copy.
     public static final int STAGED_SNAPSHOTS = 6;
 
+    /// One revision may delete more than fits into memory. A state gets this format only when a
+    /// client asks for that.
+    public static final int LARGE_DELETIONS = 7;
+
     /// The highest format that this release knows.
-    public static final int LATEST = STAGED_SNAPSHOTS;
+    public static final int LATEST = LARGE_DELETIONS;
 
     private static final Bytes KEY = Bytes.utf8("format");
 

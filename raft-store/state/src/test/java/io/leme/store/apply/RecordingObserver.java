@@ -1,5 +1,6 @@
 package io.leme.store.apply;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Result;
 import io.leme.store.mvcc.revision.RevisionEvents;
@@ -15,7 +16,7 @@ final class RecordingObserver implements ApplyObserver {
     boolean needsPreviousValues = true;
 
     @Override
-    public boolean needsPreviousValues() {
+    public boolean needsPreviousValue(Bytes key) {
         return needsPreviousValues;
     }
 

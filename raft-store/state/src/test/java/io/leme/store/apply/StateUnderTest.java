@@ -14,6 +14,7 @@ import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.lease.Lease;
 import io.leme.store.lease.LeaseReader;
+import io.leme.store.mvcc.HistoryHold;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.storage.BackendFactory;
@@ -92,8 +93,17 @@ public final class StateUnderTest implements AutoCloseable {
         }
         log.add(entry.toArray());
         int before = observer.results.size();
-        replay(log.size() - 1);
-        return List.copyOf(observer.results.subList(before, observer.results.size()));
+        try (HistoryHold hold = applier.hold()) {
+            replay(log.size() - 1);
+            return observer.results.subList(before, observer.results.size()).stream()
+                    .map(hold::complete)
+                    .toList();
+        }
+    }
+
+    /// The last result as apply has returned it, with its deferred ranges.
+    public Result lastResult() {
+        return observer.results.getLast();
     }
 
     public List<RevisionEvents> revisions() {

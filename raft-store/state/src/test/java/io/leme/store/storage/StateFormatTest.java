@@ -43,11 +43,11 @@ class StateFormatTest {
     @Test
     void aStateOfALaterVersionIsRefused() {
         Batch batch = state.newBatch();
-        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {7}));
+        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {8}));
         state.write(batch);
 
         assertThatExceptionOfType(UnknownFormatException.class)
                 .isThrownBy(() -> StateFormat.checkAndWrite(state))
-                .withMessageContaining("format 7");
+                .withMessageContaining("format 8");
     }
 }

@@ -38,6 +38,7 @@ final class Answers {
                 line(indent + "count=" + ranged.count() + more + " rev=" + ranged.revision());
                 ranged.kvs().forEach(kv -> line(indent + "  " + keyValue(kv)));
             }
+            case Result.DeferredRange unread -> throw new AssertionError(unread);
             case Result.TxnDone txn -> {
                 String outcome = txn.succeeded() ? "succeeded" : "failed";
                 line(indent + outcome + " rev=" + txn.revision());

@@ -7,6 +7,7 @@ import io.leme.store.archive.format.BaseName;
 import io.leme.store.archive.format.LogSegment;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.SegmentName;
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
@@ -244,7 +245,7 @@ final class ReplayedState implements AutoCloseable {
         }
 
         @Override
-        public boolean needsPreviousValues() {
+        public boolean needsPreviousValue(Bytes key) {
             return false;
         }
 
@@ -267,6 +268,7 @@ final class ReplayedState implements AutoCloseable {
                 case Result.LeaseRevoked revoked -> revoked.revision();
                 case Result.Done done -> done.revision();
                 case Result.Ranged _,
+                        Result.DeferredRange _,
                         Result.Compacted _,
                         Result.LeaseGranted _,
                         Result.AlarmSwitched _,

@@ -99,6 +99,16 @@ public final class FormatUpgrade {
         return attempt.handle((_, _) -> null);
     }
 
+    /// Raises the format to `wanted` if all members agree to it. Any member may call this.
+    public CompletableFuture<?> raiseTo(int wanted) {
+        List<Long> asked = members.get();
+        return agreed(formats.allowed, asked)
+                .thenCompose(format ->
+                        format >= wanted
+                                ? proposer.propose(new RaiseFormat(wanted, asked))
+                                : CompletableFuture.completedFuture(null));
+    }
+
     private CompletableFuture<Result> raise(List<Long> asked) {
         return agreed(formats.allowed, asked)
                 .thenApply(this::useful)
@@ -109,10 +119,13 @@ public final class FormatUpgrade {
     }
 
     /// Format 2 alone waits for a large value, so that a cluster without any can go back to a
-    /// release of format 1. Format 4 waits for a wrong clock, for the same reason.
+    /// release of format 1. Format 4 waits for a wrong clock, for the same reason. Later formats
+    /// are raised by those who need them.
     private long useful(long agreed) {
-        if (agreed == StateFormat.TIME_LIMITS && !formats.isTimeAhead.getAsBoolean()) {
-            return StateFormat.STAMPS;
+        if (agreed >= StateFormat.TIME_LIMITS) {
+            return formats.isTimeAhead.getAsBoolean()
+                    ? StateFormat.TIME_LIMITS
+                    : StateFormat.STAMPS;
         }
         boolean idle =
                 agreed == StateFormat.SEPARATE_VALUES && !formats.hasLargeValues.getAsBoolean();

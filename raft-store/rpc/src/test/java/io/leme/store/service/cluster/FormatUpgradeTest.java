@@ -116,6 +116,22 @@ final class FormatUpgradeTest {
         assertThat(leader.beforeClients()).isCompleted();
     }
 
+    @Test
+    void theFormatForLargeDeletionsIsRaisedOnlyOnRequestAndWhenAllAgree() {
+        inUse = 3;
+        FormatUpgrade first = member(1, 7);
+        var _ = member(2, 7);
+        var _ = member(3, 4);
+        var _ = first.raiseTo(7);
+        var _ = member(3, 7);
+        first.run();
+        assertThat(proposed).isEmpty();
+
+        var _ = first.raiseTo(7);
+
+        assertThat(proposed).containsExactly(new RaiseFormat(7, MEMBERS));
+    }
+
     private FormatUpgrade member(long id, int allowed) {
         return new FormatUpgrade(
                 new FormatUpgrade.Formats(

@@ -64,7 +64,7 @@ public final class AppliedCounters {
         switch (result) {
             case Result.PutDone put -> puts.increment();
             case Result.Deleted deleted -> deletes.increment();
-            case Result.Ranged ranged -> ranges.increment();
+            case Result.Ranged _, Result.DeferredRange _ -> ranges.increment();
             case Result.TxnDone txn -> {
                 txns.increment();
                 txn.responses().forEach(this::count);

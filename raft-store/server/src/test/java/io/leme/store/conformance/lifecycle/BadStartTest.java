@@ -107,10 +107,10 @@ class BadStartTest {
             Member member = cluster.member(0);
             member.terminate();
             member.awaitEnd(REFUSED);
-            StateFiles.markAsFormat(member, 7);
+            StateFiles.markAsFormat(member, 8);
 
             assertThat(refusal(member.settings(), "state of a later version"))
-                    .contains("--data-dir", member.settings().directory().toString(), "format 7");
+                    .contains("--data-dir", member.settings().directory().toString(), "format 8");
         }
     }
 

@@ -29,6 +29,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -89,9 +90,10 @@ public final class ReadAhead implements AutoCloseable {
 
     /// Reads the keys that the commands of an entry name and that are not cached yet.
     ///
-    /// @param withPrevious whether events get the previous values of their keys
+    /// @param withPrevious the keys whose events get their previous values
     /// @param tables opens a snapshot of the current state
-    public void load(List<Envelope> entry, boolean withPrevious, Supplier<Snapshot> tables) {
+    public void load(
+            List<Envelope> entry, Predicate<Bytes> withPrevious, Supplier<Snapshot> tables) {
         latest.loadedValues(Map.of());
         Map<Bytes, Boolean> missing = new LinkedHashMap<>();
         for (Envelope envelope : entry) {
@@ -103,7 +105,8 @@ public final class ReadAhead implements AutoCloseable {
     }
 
     /// @param missing receives keys, each with whether its separate value is needed too
-    private void collect(Command command, boolean withPrevious, Map<Bytes, Boolean> missing) {
+    private void collect(
+            Command command, Predicate<Bytes> withPrevious, Map<Bytes, Boolean> missing) {
         switch (command) {
             case TxnOperation operation -> collect(operation, withPrevious, missing);
             case CallerCommand callerCommand ->
@@ -115,12 +118,18 @@ public final class ReadAhead implements AutoCloseable {
     }
 
     private void collect(
-            TxnOperation operation, boolean withPrevious, Map<Bytes, Boolean> missing) {
+            TxnOperation operation, Predicate<Bytes> withPrevious, Map<Bytes, Boolean> missing) {
         switch (operation) {
             case Put put ->
-                    collect(put.key(), withPrevious || put.prevKv() || put.ignoreValue(), missing);
+                    collect(
+                            put.key(),
+                            withPrevious.test(put.key()) || put.prevKv() || put.ignoreValue(),
+                            missing);
             case DeleteRange delete ->
-                    collect(delete.range(), withPrevious || delete.prevKv(), missing);
+                    collect(
+                            delete.range(),
+                            withPrevious.test(delete.range().from()) || delete.prevKv(),
+                            missing);
             case Range range -> collect(range.range(), false, missing);
             case Transaction txn -> {
                 txn.compares().forEach(compare -> collect(compare.range(), false, missing));

@@ -30,6 +30,7 @@ public final class KeyCounter {
     private BucketCounts counts;
 
     private final Set<Bytes> changed = new HashSet<>();
+    private final RangeSizes sizes = new RangeSizes();
 
     private KeyCounter(int maxKeys, List<Bytes> firstKeys, List<Integer> counts) {
         this.maxKeys = maxKeys;
@@ -79,6 +80,11 @@ public final class KeyCounter {
     /// A histogram of the current counts.
     public KeyHistogram histogram() {
         return new KeyHistogram(firstKeys, counts.copy());
+    }
+
+    /// The sizes of the same keys, which are kept in memory only.
+    public RangeSizes sizes() {
+        return sizes;
     }
 
     public void created(Bytes key) {

@@ -96,6 +96,11 @@ public final class KeyReader {
         return new LatestCursor(live(range), rows);
     }
 
+    /// The same for `from <= key < until`.
+    KeyCursor latest(Bytes from, @Nullable Bytes until) {
+        return new LatestCursor(rows.cursor(Table.LIVE, from, until), rows);
+    }
+
     /// The versions of the keys in `range` that are visible at `revision`. The caller closes the
     /// cursor.
     public KeyCursor at(KeyInterval range, long revision) {

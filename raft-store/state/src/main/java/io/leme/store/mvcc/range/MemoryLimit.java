@@ -9,7 +9,7 @@ import io.leme.store.error.StoreErrorException;
 /// or deletes, and for those that a transaction reads. A write holds all of them until its entry is
 /// written, on every member alike. Without a limit, one huge command could make all members run out
 /// of memory, and again each time when the log is replayed. So such a command is refused before its
-/// first change.
+/// first change, unless it is a [io.leme.store.mvcc.txn.LargeDeletion].
 ///
 /// etcd has no such limit. All members must decide alike, so the limit does not depend on the heap
 /// size.

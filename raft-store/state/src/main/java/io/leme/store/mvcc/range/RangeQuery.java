@@ -115,6 +115,13 @@ public final class RangeQuery {
         var _ = request.range().isSingle() ? single(sink) : scan(sink, false);
     }
 
+    /// The memory of the keys that [#run] returns.
+    public long resultBytes() {
+        long[] sum = {0};
+        var _ = run(new ValueSizeSink((key, bytes) -> sum[0] += MemoryLimit.ofRead(key, bytes)));
+        return sum[0];
+    }
+
     /// Whether [#run] also holds the values of the keys in memory.
     public boolean holdsValues() {
         return !request.keysOnly() || request.target() == SortTarget.VALUE;
@@ -235,14 +242,14 @@ public final class RangeQuery {
         return isLatest() ? current : request.revision();
     }
 
-    private boolean isLatest() {
+    boolean isLatest() {
         return request.revision() <= 0 || request.revision() == current;
     }
 
     /// How many keys within the revision bounds a scan passes on. Without an explicit order or a
     /// filter, etcd stops one key above the limit in key order, even if it then sorts by something
     /// else. For any other order all keys must be seen first.
-    private long scanLimit() {
+    long scanLimit() {
         if (request.limit() <= 0 || request.limit() == Long.MAX_VALUE) {
             return Long.MAX_VALUE;
         }
@@ -347,7 +354,7 @@ public final class RangeQuery {
     }
 
     /// Passes keys on with the lengths of their values, and reads no separate value.
-    private record ValueSizeSink(ObjIntConsumer<Bytes> target) implements KeySink {
+    record ValueSizeSink(ObjIntConsumer<Bytes> target) implements KeySink {
         @Override
         public void take(
                 Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {

@@ -7,15 +7,15 @@ import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.range.KeyCursor;
 import io.leme.store.mvcc.range.KeyReader;
-import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.StoredVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Executes a range deletion, alone or as an operation of a transaction.
-record DeleteRangeExecutor(KeyReader keys, Mutation mutation, MemoryLimit limit) {
+/// Executes a range deletion, alone or as an operation of a transaction. Its memory has been
+/// checked.
+record DeleteRangeExecutor(KeyReader keys, Mutation mutation) {
     /// The result's revision is the new one as soon as the command has changed anything, here or in
     /// an earlier operation.
     Result.Deleted run(DeleteRange delete) {
@@ -41,9 +41,7 @@ record DeleteRangeExecutor(KeyReader keys, Mutation mutation, MemoryLimit limit)
         } else if (!range.isEmpty()) {
             try (KeyCursor cursor = keys.latest(range)) {
                 while (cursor.next()) {
-                    StoredVersion version = cursor.version();
-                    limit.require(MemoryLimit.ofChange(cursor.key(), version.valueBytes()));
-                    toDelete.put(cursor.key(), version);
+                    toDelete.put(cursor.key(), cursor.version());
                 }
             }
         }

@@ -9,6 +9,7 @@ import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
+import io.leme.store.command.RevokeLease;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
 import io.leme.store.command.VersionedKeyValue;
@@ -28,10 +29,12 @@ import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.StateFormat;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// Changes the key space while one log entry is applied. Every command sees the effects of the
 /// previous ones and gets at most one revision. It is atomic: a command that throws
@@ -52,7 +55,9 @@ public final class KeySpaceWriter {
     private long historyBytes;
     private Author author = Author.NONE;
     private long heldBytes;
-    private boolean readsPreviousValues = true;
+    private @Nullable DeferredRanges deferred;
+    private @Nullable LargeDeletion largeDeletion;
+    private Predicate<Bytes> needsPrevious = _ -> true;
 
     /// Starts from the state at `before`. Changes go to `rows`; `latest` and `counter` are kept up
     /// to date with them. If `before` has a time, new revisions get stamps with that time.
@@ -74,9 +79,9 @@ public final class KeySpaceWriter {
         this.historyBytes = before.historyBytes();
     }
 
-    /// Lets events lack their previous values: see [RevisionEvents#lacksPrevious].
-    public void skipPreviousValues() {
-        readsPreviousValues = false;
+    /// Lets events of other keys lack their previous values: see [RevisionEvents#lacksPrevious].
+    public void readPreviousValuesOf(Predicate<Bytes> wanted) {
+        needsPrevious = wanted;
     }
 
     /// Sets the author of the following commands.
@@ -100,7 +105,30 @@ public final class KeySpaceWriter {
     /// Whether the commands so far hold so much memory that the entry should not run any more of
     /// them.
     public boolean isFull() {
-        return heldBytes > MemoryLimit.MAX_BYTES;
+        if (deferred != null && heldBytes + deferred.boundBytes() > MemoryLimit.MAX_BYTES) {
+            measureDeferred();
+        }
+        return heldBytes > MemoryLimit.MAX_BYTES || largeDeletion != null;
+    }
+
+    private void measureDeferred() {
+        if (deferred != null) {
+            heldBytes += deferred.measure(revision);
+        }
+    }
+
+    /// What the last command has left to do. If that is not null, its result replaces the
+    /// command's.
+    public @Nullable LargeDeletion largeDeletion() {
+        return largeDeletion;
+    }
+
+    /// Reads the deferred ranges that no view will show, because this entry has compacted them.
+    public Result readCompactedRanges(Result result) {
+        return result.mapDeferredRanges(unread ->
+                unread.range().revision() < compactRevision
+                        ? unread.completedBy(new RangeQuery(keys, unread.range(), revision).run())
+                        : unread);
     }
 
     /// The revisions made so far, in order.
@@ -119,20 +147,98 @@ public final class KeySpaceWriter {
     }
 
     public Result delete(DeleteRange delete) {
+        if (!delete.range().isSingle()) {
+            var path = new TxnPath(true, List.of(delete), List.of());
+            if (!fits(path)) {
+                return beginLarge(path, (_, results) -> results.getFirst());
+            }
+        }
         Mutation mutation = begin();
-        Result result = new DeleteRangeExecutor(keys, mutation, new MemoryLimit()).run(delete);
+        Result result = new DeleteRangeExecutor(keys, mutation).run(delete);
         commit(mutation);
         return result;
     }
 
+    /// A transaction on many keys may return a [Result.DeferredRange] for any of its ranges.
     public Result txn(Transaction txn) {
         TxnPath path = TxnPath.decide(txn, keys);
         new TxnCheck(keys, leases, revisions()).check(path);
+        if (!path.isSingleKeyOperation() && !fits(path)) {
+            return beginLarge(path, path::result);
+        }
 
         Mutation mutation = begin();
-        Result result = new TxnExecutor(keys, mutation).run(path);
+        boolean defers = !txn.hasFewKeys();
+        List<TxnOperation> operations = path.flattened();
+        List<Result> results = new ArrayList<>(operations.size());
+        for (TxnOperation operation : operations) {
+            results.add(
+                    operation instanceof Range range && defers
+                            ? deferred().run(range, operations, results.size(), mutation)
+                            : new OperationExecutor(keys, mutation).run(operation));
+        }
         commit(mutation);
-        return result;
+        return path.result(revision, results);
+    }
+
+    private DeferredRanges deferred() {
+        if (deferred == null) {
+            deferred = new DeferredRanges(keys, counter.sizes());
+        }
+        return deferred;
+    }
+
+    /// Tries upper bounds for the ranges first. Only the exact sum is the same on all members.
+    private boolean fits(TxnPath path) {
+        if (fits(path, this::upperBound)) {
+            return true;
+        }
+        boolean fits =
+                path.flattened().stream().anyMatch(Range.class::isInstance)
+                        && new TxnMemoryCheck(keys, revision, new MemoryLimit()).fits(path);
+        if (fits) {
+            counter.sizes().clear();
+        }
+        return fits;
+    }
+
+    private boolean fits(TxnPath path, Function<TxnOperation, OptionalLong> knownBytes) {
+        return new TxnMemoryCheck(keys, revision, new MemoryLimit(), knownBytes).fits(path);
+    }
+
+    private OptionalLong upperBound(TxnOperation operation) {
+        return operation instanceof Range range
+                ? counter.sizes().ofCandidates(range, keys, revision)
+                : OptionalLong.empty();
+    }
+
+    private static OptionalLong nothingIfInParts(TxnOperation operation) {
+        return operation instanceof DeleteRange delete && delete.mayBeLarge()
+                ? OptionalLong.of(0)
+                : OptionalLong.empty();
+    }
+
+    private Result beginLarge(TxnPath path, LargeDeletion.Outcome outcome) {
+        if (!allowsLargeDeletions() || !fits(path, KeySpaceWriter::nothingIfInParts)) {
+            throw new StoreErrorException(StoreError.TOO_MUCH_AT_ONCE);
+        }
+        var operations = new Transaction(List.of(), path.flattened(), List.of());
+        largeDeletion = LargeDeletion.begin(operations, author, outcome, rows);
+        return new Result.Done(revision);
+    }
+
+    private boolean allowsLargeDeletions() {
+        return StateFormat.of(rows) >= StateFormat.LARGE_DELETIONS;
+    }
+
+    /// Writes the next part of a deletion. The revision advances with the last one.
+    public void writePart(LargeDeletion deletion) {
+        author = deletion.authorOfNextPart();
+        Mutation mutation = begin();
+        mutation.readPreviousValuesOf(_ -> false);
+        deletion.writePart(rows, keys, mutation);
+        commit(mutation);
+        revision = deletion.isDone() ? mutation.revisionSoFar() : storedRevision;
     }
 
     /// Only records the revision. [io.leme.store.mvcc.compaction.CompactionSweep] removes the rows
@@ -152,7 +258,7 @@ public final class KeySpaceWriter {
     }
 
     /// Revokes a lease whose time to live has passed. This cannot be refused: if there are too many
-    /// keys, some are deleted now and the others when the expiry is proposed again.
+    /// keys for the format, some are deleted now and the others when the expiry is proposed again.
     ///
     /// @return whether the lease is gone
     public boolean expire(long lease) {
@@ -164,22 +270,30 @@ public final class KeySpaceWriter {
             throw new StoreErrorException(StoreError.LEASE_NOT_FOUND);
         }
         MemoryLimit limit = new MemoryLimit();
-        Map<Bytes, StoredVersion> toDelete = new LinkedHashMap<>();
-        boolean complete = true;
-        for (Bytes key : leases.keys(lease)) {
-            StoredVersion current = requireAttached(lease, key);
-            complete = limit.tryAdd(MemoryLimit.ofChange(key, current.valueBytes()));
-            if (!complete) {
-                break;
-            }
-            toDelete.put(key, current);
+        List<Bytes> toDelete = new ArrayList<>();
+        leases.forEachKey(
+                lease,
+                Bytes.EMPTY,
+                key -> {
+                    int valueBytes = requireAttached(keys, lease, key).valueBytes();
+                    return limit.tryAdd(MemoryLimit.ofChange(key, valueBytes)) && toDelete.add(key);
+                });
+        boolean complete = limit.tryAdd(0);
+        if (!complete && allowsLargeDeletions()) {
+            largeDeletion =
+                    LargeDeletion.begin(
+                            new RevokeLease(lease),
+                            author,
+                            (last, _) -> new Result.LeaseRevoked(last),
+                            rows);
+            return true;
         }
         if (!complete && !mayBePartial) {
             return false;
         }
 
         Mutation mutation = begin();
-        toDelete.forEach(mutation::delete);
+        toDelete.forEach(key -> mutation.delete(key, requireAttached(keys, lease, key)));
         if (complete) {
             leases.remove(lease);
         }
@@ -187,7 +301,7 @@ public final class KeySpaceWriter {
         return complete;
     }
 
-    private StoredVersion requireAttached(long lease, Bytes key) {
+    static StoredVersion requireAttached(KeyReader keys, long lease, Bytes key) {
         StoredVersion current = keys.latest(key);
         if (current == null || current.lease() != lease) {
             throw new IllegalStateException(
@@ -204,6 +318,8 @@ public final class KeySpaceWriter {
     /// @param complete whether the last revision ends here
     /// @throws StoreErrorException CORRUPT if the events do not continue the history
     public void replay(List<KeyVersion> events, long firstSub, boolean complete) {
+        // A part of a revision would falsify a later measurement.
+        measureDeferred();
         if (!new ContinuityCheck(keys).passes(events, revision + 1, firstSub)) {
             throw new StoreErrorException(StoreError.CORRUPT);
         }
@@ -215,7 +331,7 @@ public final class KeySpaceWriter {
                 mutation = begin();
             }
             if (heldBytes + mutation.heldBytes() > MemoryLimit.MAX_BYTES / 8) {
-                mutation.skipPreviousValues();
+                mutation.readPreviousValuesOf(_ -> false);
             }
             VersionedKeyValue kv = event.kv();
             StoredVersion current = keys.latest(kv.key());
@@ -236,6 +352,7 @@ public final class KeySpaceWriter {
 
     /// As [KeyImporter]. The revision stays as it is until [#skipTo].
     public void importVersions(List<KeyVersion> versions, long compacted) {
+        counter.sizes().clear();
         var importer = new KeyImporter(rows, compacted, StateFormat.LATEST);
         for (KeyVersion version : versions) {
             Bytes key = version.kv().key();
@@ -261,9 +378,7 @@ public final class KeySpaceWriter {
     private Mutation begin() {
         RevisionWindow stored = new RevisionWindow(storedRevision, compactRevision);
         var mutation = new Mutation(rows, latest, counter, leases, stored, revision + 1);
-        if (!readsPreviousValues) {
-            mutation.skipPreviousValues();
-        }
+        mutation.readPreviousValuesOf(needsPrevious);
         return mutation;
     }
 
@@ -280,42 +395,5 @@ public final class KeySpaceWriter {
     private Stamp stamp(RevisionEvents events) {
         historyBytes += Stamp.bytesOf(events.events(), author);
         return new Stamp(revision, timeMillis, author, historyBytes);
-    }
-
-    /// Executes the operations of a transaction whose branches are decided and checked. Each
-    /// operation sees the effects of the previous ones.
-    private record TxnExecutor(KeyReader keys, Mutation mutation) {
-        Result.TxnDone run(TxnPath path) {
-            List<Result> responses = responses(path);
-            return new Result.TxnDone(mutation.revisionSoFar(), path.succeeded(), responses);
-        }
-
-        private List<Result> responses(TxnPath path) {
-            List<Result> responses = new ArrayList<>();
-            int nested = 0;
-            for (TxnOperation operation : path.operations()) {
-                responses.add(
-                        switch (operation) {
-                            case Put put -> new PutExecutor(keys, mutation).run(put);
-                            case DeleteRange delete ->
-                                    new DeleteRangeExecutor(keys, mutation, MemoryLimit.none())
-                                            .run(delete);
-                            case Range range -> read(range);
-                            case Transaction inner -> nested(path.nested().get(nested++));
-                        });
-            }
-            return responses;
-        }
-
-        private Result.Ranged read(Range range) {
-            Result.Ranged found = new RangeQuery(keys, range, mutation.revisionSoFar()).run();
-            mutation.addResult(found.kvs());
-            return found;
-        }
-
-        /// Like etcd, returns an empty header for a nested transaction.
-        private Result.TxnDone nested(TxnPath path) {
-            return new Result.TxnDone(0, path.succeeded(), responses(path));
-        }
     }
 }

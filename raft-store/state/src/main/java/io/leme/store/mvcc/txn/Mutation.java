@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Collects all changes of one command as one revision. The revision is used only if there is a
@@ -44,7 +45,7 @@ final class Mutation {
     private final Map<Bytes, StoredVersion> superseded = new HashMap<>(2);
     private long firstSub;
     private long heldBytes;
-    private boolean readsPreviousValues = true;
+    private Predicate<Bytes> needsPrevious = _ -> true;
     private boolean lacksPrevious;
 
     /// @param stored the range of revisions whose events are stored and not compacted
@@ -64,9 +65,14 @@ final class Mutation {
         this.revision = revision;
     }
 
-    /// Continues a revision of which earlier entries have written `sub` events.
+    /// Continues a revision of which earlier batches have written `sub` events.
     void continueAt(long sub) {
         firstSub = sub;
+    }
+
+    /// The number of events of the revision so far.
+    long nextSub() {
+        return firstSub + events.size();
     }
 
     boolean isEmpty() {
@@ -80,13 +86,16 @@ final class Mutation {
     /// The current revision as seen by reads inside the command: [#revision] as soon as anything
     /// has changed.
     long revisionSoFar() {
-        return isEmpty() ? revision - 1 : revision;
+        return nextSub() == 0 ? revision - 1 : revision;
     }
 
     /// The version of `key` before this command, if the command has changed the key; otherwise
     /// null.
     @Nullable StoredVersion before(Bytes key) {
-        return superseded.get(key);
+        StoredVersion known = superseded.get(key);
+        return known == null && firstSub > 0
+                ? new KeyReader(rows).superseded(key, revision)
+                : known;
     }
 
     /// Estimated memory of the superseded versions, and of those that were read.
@@ -128,17 +137,15 @@ final class Mutation {
     /// A key that this revision has created was never visible, and has no lifetime.
     private void endLifetime(Bytes key) {
         StoredVersion last = before(key);
-        if (last == null && firstSub > 0) {
-            last = new KeyReader(rows).superseded(key, revision);
-        }
+
         if (last != null) {
             LifetimeRow.append(rows, key, last.create(), revision);
         }
     }
 
-    /// Leaves a previous value out of its event if it would have to be read from the [ValueTable].
-    void skipPreviousValues() {
-        readsPreviousValues = false;
+    /// Leaves the previous values of other keys out of events if they are in the [ValueTable].
+    void readPreviousValuesOf(Predicate<Bytes> wanted) {
+        needsPrevious = wanted;
     }
 
     /// Puts `key`. `current` is its current version, or null if the key does not exist.
@@ -158,6 +165,7 @@ final class Mutation {
         Bytes row = next.toRow();
         rows.put(Table.LIVE, key, row);
         latest.put(key, row);
+        counter.sizes().written(key, value.length());
         moveLease(key, current == null ? 0 : current.lease(), lease);
 
         VersionedKeyValue kv = next.toKeyValue(key);
@@ -185,7 +193,7 @@ final class Mutation {
     private Optional<VersionedKeyValue> previous(Bytes key, @Nullable StoredVersion current) {
         boolean untouched = current != null && current.mod() < revision;
         StoredVersion before = untouched ? current : before(key);
-        if (before != null && before.hasSeparateValue() && !readsPreviousValues) {
+        if (before != null && before.hasSeparateValue() && !needsPrevious.test(key)) {
             lacksPrevious = true;
             return Optional.empty();
         }

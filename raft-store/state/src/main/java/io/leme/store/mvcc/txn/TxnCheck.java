@@ -9,7 +9,6 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.range.KeyReader;
-import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.RevisionWindow;
 
 /// Checks the preconditions of a transaction whose branches are decided, before its first operation
@@ -27,16 +26,11 @@ public final class TxnCheck {
 
     /// @throws StoreErrorException when the transaction must not run
     void check(TxnPath path) {
-        checkOperations(path);
-        new TxnMemoryCheck(keys, revisions.current(), new MemoryLimit()).check(path);
-    }
-
-    private void checkOperations(TxnPath path) {
         int nested = 0;
         for (TxnOperation operation : path.operations()) {
             switch (operation) {
                 case Put put -> checkPut(put);
-                case Transaction inner -> checkOperations(path.nested().get(nested++));
+                case Transaction inner -> check(path.nested().get(nested++));
                 case Range range -> revisions.requireReadableInTxn(range.revision());
                 case DeleteRange delete -> {}
             }

@@ -7,11 +7,15 @@ import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.range.RangeQuery;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ToLongBiFunction;
 
@@ -23,21 +27,37 @@ public final class TxnMemoryCheck {
     private final KeyReader keys;
     private final long revision;
     private final MemoryLimit limit;
+    private final Function<TxnOperation, OptionalLong> knownBytes;
 
     /// Sizes of the values that the transaction puts, because its later operations may read them.
     private final NavigableMap<Bytes, Integer> putBytes = new TreeMap<>();
 
     /// @param revision the current revision of `keys`
     public TxnMemoryCheck(KeyReader keys, long revision, MemoryLimit limit) {
+        this(keys, revision, limit, _ -> OptionalLong.empty());
+    }
+
+    /// @param knownBytes what to count for the stored keys of an operation instead of scanning them
+    TxnMemoryCheck(
+            KeyReader keys,
+            long revision,
+            MemoryLimit limit,
+            Function<TxnOperation, OptionalLong> knownBytes) {
+        this.knownBytes = knownBytes;
         this.limit = limit;
         this.keys = keys;
         this.revision = revision;
     }
 
-    /// @throws io.leme.store.error.StoreErrorException when the transaction exceeds the limit
-    public void check(TxnPath path) {
-        if (!path.isSingleKeyOperation()) {
+    public boolean fits(TxnPath path) {
+        try {
             add(path);
+            return true;
+        } catch (StoreErrorException tooMuch) {
+            if (tooMuch.error() != StoreError.TOO_MUCH_AT_ONCE) {
+                throw tooMuch;
+            }
+            return false;
         }
     }
 
@@ -45,10 +65,11 @@ public final class TxnMemoryCheck {
         int nested = 0;
         for (TxnOperation operation : path.operations()) {
             switch (operation) {
-                case Range range -> add(range, MemoryLimit::ofRead);
-                case DeleteRange delete -> add(Range.of(delete.range()), MemoryLimit::ofChange);
+                case Range range -> add(operation, range, MemoryLimit::ofRead);
+                case DeleteRange delete ->
+                        add(operation, Range.of(delete.range()), MemoryLimit::ofChange);
                 case Put put -> {
-                    add(Range.of(KeyInterval.single(put.key())), MemoryLimit::ofChange);
+                    add(operation, Range.of(KeyInterval.single(put.key())), MemoryLimit::ofChange);
                     putBytes.put(put.key(), put.value().length());
                 }
                 case Transaction inner -> add(path.nested().get(nested++));
@@ -57,7 +78,7 @@ public final class TxnMemoryCheck {
     }
 
     /// @param cost the memory for a key with the given number of value bytes
-    private void add(Range request, ToLongBiFunction<Bytes, Integer> cost) {
+    private void add(TxnOperation operation, Range request, ToLongBiFunction<Bytes, Integer> cost) {
         if (request.countOnly() || request.range().isEmpty()) {
             return;
         }
@@ -65,7 +86,9 @@ public final class TxnMemoryCheck {
         boolean withValues = query.holdsValues();
         ObjIntConsumer<Bytes> add =
                 (key, bytes) -> limit.require(cost.applyAsLong(key, withValues ? bytes : 0));
-        query.scanCandidates(add);
+        knownBytes
+                .apply(operation)
+                .ifPresentOrElse(limit::require, () -> query.scanCandidates(add));
         putIn(request.range()).forEach(add::accept);
     }
 

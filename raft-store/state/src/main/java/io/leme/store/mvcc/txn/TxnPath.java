@@ -4,6 +4,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
+import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
 import io.leme.store.command.TxnCompare.Operand;
@@ -12,6 +13,7 @@ import io.leme.store.mvcc.range.KeyCursor;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.revision.StoredVersion;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /// The branch that a transaction takes, and the paths of the transactions nested in that branch. It
@@ -32,6 +34,42 @@ public record TxnPath(boolean succeeded, List<TxnOperation> operations, List<Txn
             }
         }
         return new TxnPath(succeeded, operations, nested);
+    }
+
+    /// The puts, deletions and ranges of this and all nested paths, in the order in which they run.
+    List<TxnOperation> flattened() {
+        if (nested.isEmpty()) {
+            return operations;
+        }
+        List<TxnOperation> all = new ArrayList<>();
+        Iterator<TxnPath> inner = nested.iterator();
+        for (TxnOperation operation : operations) {
+            all.addAll(
+                    operation instanceof Transaction
+                            ? inner.next().flattened()
+                            : List.of(operation));
+        }
+        return all;
+    }
+
+    /// Builds the result from those of the [#flattened] operations.
+    Result.TxnDone result(long revision, List<Result> results) {
+        return nested.isEmpty()
+                ? new Result.TxnDone(revision, succeeded, results)
+                : nest(revision, results.iterator());
+    }
+
+    /// Like etcd, gives a nested transaction an empty header.
+    private Result.TxnDone nest(long revision, Iterator<Result> results) {
+        List<Result> responses = new ArrayList<>();
+        Iterator<TxnPath> inner = nested.iterator();
+        for (TxnOperation operation : operations) {
+            responses.add(
+                    operation instanceof Transaction
+                            ? inner.next().nest(0, results)
+                            : results.next());
+        }
+        return new Result.TxnDone(revision, succeeded, responses);
     }
 
     /// A single operation on a single key, which is the usual case, takes no more memory than

@@ -144,7 +144,7 @@ final class ReadAheadTest {
                 List.of(
                         new Envelope(
                                 1, 1, List.of(put("a"), put("b"), put("c"), put("d"), put("e")))),
-                true,
+                _ -> true,
                 () -> disk);
 
         assertThat(disk.asked).hasSize(5);
@@ -162,7 +162,7 @@ final class ReadAheadTest {
 
     private void prepare(List<Command> commands) {
         try (var ahead = new ReadAhead(latest, disk.ticker)) {
-            ahead.load(List.of(new Envelope(1, 1, commands)), withPrevious, () -> disk);
+            ahead.load(List.of(new Envelope(1, 1, commands)), _ -> withPrevious, () -> disk);
         }
     }
 

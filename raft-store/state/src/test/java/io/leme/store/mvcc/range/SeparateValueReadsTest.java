@@ -73,7 +73,8 @@ final class SeparateValueReadsTest {
                         List.of(compare), List.of(Range.of(KeyInterval.EVERYTHING)), List.of());
         var limit = new MemoryLimit();
 
-        new TxnMemoryCheck(keys, REVISION, limit).check(TxnPath.decide(txn, keys));
+        assertThat(new TxnMemoryCheck(keys, REVISION, limit).fits(TxnPath.decide(txn, keys)))
+                .isTrue();
 
         assertThat(valuesRead).isZero();
         long counted = 3 * MemoryLimit.ofRead(Bytes.utf8("a"), 5_000);

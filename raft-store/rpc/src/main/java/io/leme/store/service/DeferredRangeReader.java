@@ -1,0 +1,51 @@
+package io.leme.store.service;
+
+import io.leme.store.command.Result;
+import io.leme.store.command.Transaction;
+import io.leme.store.consensus.Proposer;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.FairExecutor;
+import io.leme.store.mvcc.HistoryHold;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Proposes a transaction, and then reads the ranges that apply has left to the member that
+/// answers.
+///
+/// @param lane queues for the caller of the transaction
+record DeferredRangeReader(Proposer proposer, Supplier<HistoryHold> holds, Executor lane) {
+    private static final Logger LOG = LoggerFactory.getLogger(DeferredRangeReader.class);
+
+    CompletableFuture<Result> run(Transaction txn) {
+        HistoryHold hold = holds.get();
+        CompletableFuture<Result> proposal = proposer.propose(txn);
+        return ContinuedProposal.of(
+                proposal,
+                proposal.thenCompose(applied -> read(applied, hold))
+                        .whenComplete((_, _) -> hold.close()));
+    }
+
+    private CompletableFuture<Result> read(Result applied, HistoryHold hold) {
+        if (!applied.hasDeferredRanges()) {
+            return CompletableFuture.completedFuture(applied);
+        }
+        return new BoundedExecutor(lane)
+                .submit(() -> {
+                    FairExecutor.checkpoint();
+                    return hold.complete(applied);
+                })
+                .exceptionallyCompose(DeferredRangeReader::unanswered);
+    }
+
+    /// The write is committed, so the caller must get no error that means a refusal.
+    private static CompletableFuture<Result> unanswered(Throwable failure) {
+        if (!(StoreErrorException.causeOf(failure) instanceof StoreErrorException)) {
+            LOG.error("cannot read the ranges of a committed transaction", failure);
+        }
+        return StoreError.TIMEOUT.failedFuture();
+    }
+}

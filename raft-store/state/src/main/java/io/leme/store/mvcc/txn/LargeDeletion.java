@@ -1,0 +1,188 @@
+package io.leme.store.mvcc.txn;
+
+import io.leme.store.base.ArrayOutput;
+import io.leme.store.base.ByteInput;
+import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
+import io.leme.store.command.Author;
+import io.leme.store.command.Command;
+import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Envelope;
+import io.leme.store.command.Result;
+import io.leme.store.command.RevokeLease;
+import io.leme.store.command.Transaction;
+import io.leme.store.command.TxnOperation;
+import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.lease.LeaseTable;
+import io.leme.store.mvcc.range.KeyCursor;
+import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.range.MemoryLimit;
+import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.Reader;
+import io.leme.store.storage.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// A command that deletes more than the [MemoryLimit] allows, from format 7 on. It makes one
+/// revision, which is written in parts after the batch of its entry, and is published with the last
+/// part. Two rows in [Table#META] let a member go on after a crash.
+///
+/// The row `deletion` holds an envelope with the author and one command: the revocation of a lease,
+/// or a transaction whose first branch has the operations to run. The row `deletion.next` holds the
+/// index of the next operation and the next sub revision, in base 128.
+public final class LargeDeletion {
+    /// A part ends with the key that reaches this size. The number is frozen, because the stamp of
+    /// the revision counts the events of the first part.
+    public static final int PART_BYTES = 4 << 20;
+
+    private static final Bytes COMMAND = Bytes.utf8("deletion");
+    private static final Bytes PROGRESS = Bytes.utf8("deletion.next");
+
+    private final Command command;
+    private final Author author;
+    private final Outcome outcome;
+    private final List<Result> results = new ArrayList<>();
+    private int nextOperation;
+    private long nextSub;
+
+    /// The keys of the current operation below this one are deleted.
+    private Bytes nextKey = Bytes.EMPTY;
+
+    private long deletedKeys;
+
+    /// Builds the result of the command from those of its operations.
+    @FunctionalInterface
+    interface Outcome {
+        Result of(long revision, List<Result> results);
+    }
+
+    private LargeDeletion(Command command, Author author, Outcome outcome) {
+        this.command = command;
+        this.author = author;
+        this.outcome = outcome;
+    }
+
+    static LargeDeletion begin(Command command, Author author, Outcome outcome, IndexedBatch rows) {
+        var envelope = new Envelope(0, 0, Envelope.UNKNOWN_TIME, List.of(command), List.of(author));
+        rows.put(Table.META, COMMAND, Bytes.wrap(EnvelopeCodec.encode(envelope)));
+        return new LargeDeletion(command, author, outcome);
+    }
+
+    /// The deletion that a crash has interrupted, for whose result nobody waits.
+    public static Optional<LargeDeletion> unfinished(Reader rows) {
+        Bytes row = rows.get(Table.META, COMMAND);
+        if (row == null) {
+            return Optional.empty();
+        }
+        Envelope envelope = EnvelopeCodec.decode(row.toBuffer()).getFirst();
+        var deletion =
+                new LargeDeletion(
+                        envelope.commands().getFirst(),
+                        envelope.authors().getFirst(),
+                        (revision, _) -> new Result.Done(revision));
+        Bytes progress = rows.get(Table.META, PROGRESS);
+        if (progress != null) {
+            var input = new ByteInput(progress);
+            deletion.nextOperation = Math.toIntExact(input.varint());
+            deletion.nextSub = input.varint();
+        }
+        return Optional.of(deletion);
+    }
+
+    public boolean isDone() {
+        return nextOperation == (command instanceof Transaction txn ? txn.success().size() : 1);
+    }
+
+    public Result result(long revision) {
+        return outcome.of(revision, results);
+    }
+
+    /// Only the first event of a revision records the author.
+    Author authorOfNextPart() {
+        return nextSub == 0 ? author : Author.NONE;
+    }
+
+    void writePart(IndexedBatch rows, KeyReader keys, Mutation mutation) {
+        mutation.continueAt(nextSub);
+        boolean ended =
+                command instanceof Transaction txn
+                        ? run(txn.success().get(nextOperation), keys, mutation)
+                        : revokePart(
+                                ((RevokeLease) command).id(), new LeaseTable(rows), keys, mutation);
+        nextSub = mutation.nextSub();
+        if (ended) {
+            nextOperation++;
+            nextKey = Bytes.EMPTY;
+            deletedKeys = 0;
+        }
+        if (isDone()) {
+            rows.delete(Table.META, COMMAND);
+            rows.delete(Table.META, PROGRESS);
+        } else {
+            var progress = new ArrayOutput(Long.BYTES);
+            progress.varint(nextOperation);
+            progress.varint(nextSub);
+            rows.put(Table.META, PROGRESS, progress.toBytes());
+        }
+    }
+
+    /// @return whether the operation has ended
+    private boolean run(TxnOperation operation, KeyReader keys, Mutation mutation) {
+        if (!(operation instanceof DeleteRange delete)
+                || !delete.mayBeLarge()
+                || delete.range().isEmpty()) {
+            results.add(new OperationExecutor(keys, mutation).run(operation));
+            return true;
+        }
+        KeyInterval range = delete.range();
+        var part = new Part();
+        try (KeyCursor cursor =
+                keys.latest(nextKey.isEmpty() ? range : new KeyInterval(nextKey, range.end()))) {
+            while (part.hasRoom() && cursor.next()) {
+                part.add(cursor.key(), cursor.version());
+            }
+        }
+        part.versions.forEach(mutation::delete);
+        if (part.hasRoom()) {
+            results.add(new Result.Deleted(mutation.revisionSoFar(), deletedKeys, List.of()));
+        }
+        return part.hasRoom();
+    }
+
+    private boolean revokePart(long lease, LeaseTable leases, KeyReader keys, Mutation mutation) {
+        var part = new Part();
+        leases.forEachKey(
+                lease,
+                nextKey,
+                key -> {
+                    part.add(key, KeySpaceWriter.requireAttached(keys, lease, key));
+                    return part.hasRoom();
+                });
+        part.versions.forEach(mutation::delete);
+        if (part.hasRoom()) {
+            leases.remove(lease);
+        }
+        return part.hasRoom();
+    }
+
+    /// Collects versions before they are deleted, because a table must not change under a cursor.
+    private final class Part {
+        private final Map<Bytes, StoredVersion> versions = new LinkedHashMap<>();
+        private long bytes;
+
+        void add(Bytes key, StoredVersion version) {
+            versions.put(key, version);
+            bytes += MemoryLimit.ofChange(key, version.valueBytes());
+            nextKey = key;
+            deletedKeys++;
+        }
+
+        boolean hasRoom() {
+            return bytes < PART_BYTES;
+        }
+    }
+}
