@@ -19,7 +19,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Archives that were saved in formats 2 to 6 open whole. `SnapshotFileTest` has one of format 1.
+/// Archives that were saved in formats 2 to 7 open whole. `SnapshotFileTest` has one of format 1.
 final class GoldenArchivesTest {
     @TempDir private Path root;
 
@@ -80,6 +80,16 @@ final class GoldenArchivesTest {
                     .isEqualTo("15569393511199180609");
             assertThat(sighting.memberUrls()).containsExactly("http://127.0.0.1:48429");
             assertThat(sighting.revision()).isEqualTo(3);
+        }
+    }
+
+    /// It was saved after a deletion of 140 MB and a compaction. Its member has printed the hash.
+    @Test
+    void anArchiveOfFormatSevenHasItsHash() throws IOException {
+        try (var state = open(7);
+                ReadView view = state.open()) {
+            assertThat(state.format()).isEqualTo(7);
+            assertThat(view.hashKv(106)).isEqualTo(964060069);
         }
     }
 

@@ -29,7 +29,9 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -137,6 +139,17 @@ final class DeletionInPartsTest {
         assertThat(seen).hasSize(5).containsOnly((long) KEYS);
         assertThat(changedKeys()).startsWith("z", "k100").endsWith("k231", "a");
         try (Backend image = RocksBackend.open(new StateDirectory(crashed).current())) {
+            assertThat(
+                            HexFormat.of()
+                                    .formatHex(
+                                            Objects.requireNonNull(
+                                                            image.get(
+                                                                    Table.META,
+                                                                    Bytes.utf8("deletion")))
+                                                    .toArray()))
+                    .isEqualTo(
+                            "020000000000000000000000000000000001010400030100017a"
+                                    + "00000200016b016c010001610000000a03616e6e0000000000");
             assertThat(image.get(Table.META, Bytes.utf8("deletion.next")))
                     .isEqualTo(Bytes.wrap(new byte[] {1, 17}));
         }

@@ -4,7 +4,8 @@
 /// versions with a [io.leme.store.mvcc.range.KeyReader]. Counts come from a
 /// [io.leme.store.mvcc.range.KeyHistogram], so that counting a range does not scan all of its keys.
 /// At an older revision the keys come from the lifetimes that format 3 records, or else from a
-/// merge of `live` and `past`.
+/// merge of `live` and `past`. Counts and lists of keys are cached, and carried to other revisions
+/// by the events in between.
 @NullMarked
 package io.leme.store.mvcc.range;
 

@@ -29,7 +29,9 @@ import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.StateFormat;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -42,6 +44,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Used by the apply thread, with one object for each entry.
 public final class KeySpaceWriter {
+    /// So many keys of a lease are held before it is known that all of them fit into memory.
+    private static final int FEW_KEYS = 64;
+
     private final IndexedBatch rows;
     private final LeaseTable leases;
     private final LatestVersionCache latest;
@@ -218,7 +223,7 @@ public final class KeySpaceWriter {
                 : OptionalLong.empty();
     }
 
-    private Result beginLarge(TxnPath path, LargeDeletion.Outcome outcome) {
+    private Result beginLarge(TxnPath path, LargeDeletion.ResultBuilder outcome) {
         if (!allowsLargeDeletions() || !fits(path, KeySpaceWriter::nothingIfInParts)) {
             throw new StoreErrorException(StoreError.TOO_MUCH_AT_ONCE);
         }
@@ -269,16 +274,8 @@ public final class KeySpaceWriter {
         if (!leases.exists(lease)) {
             throw new StoreErrorException(StoreError.LEASE_NOT_FOUND);
         }
-        MemoryLimit limit = new MemoryLimit();
-        List<Bytes> toDelete = new ArrayList<>();
-        leases.forEachKey(
-                lease,
-                Bytes.EMPTY,
-                key -> {
-                    int valueBytes = requireAttached(keys, lease, key).valueBytes();
-                    return limit.tryAdd(MemoryLimit.ofChange(key, valueBytes)) && toDelete.add(key);
-                });
-        boolean complete = limit.tryAdd(0);
+        Map<Bytes, StoredVersion> toDelete = new LinkedHashMap<>();
+        boolean complete = collectAttached(lease, FEW_KEYS, toDelete);
         if (!complete && allowsLargeDeletions()) {
             largeDeletion =
                     LargeDeletion.begin(
@@ -292,8 +289,11 @@ public final class KeySpaceWriter {
             return false;
         }
 
+        if (toDelete.size() == FEW_KEYS) {
+            var _ = collectAttached(lease, Integer.MAX_VALUE, toDelete);
+        }
         Mutation mutation = begin();
-        toDelete.forEach(key -> mutation.delete(key, requireAttached(keys, lease, key)));
+        toDelete.forEach(mutation::delete);
         if (complete) {
             leases.remove(lease);
         }
@@ -301,14 +301,24 @@ public final class KeySpaceWriter {
         return complete;
     }
 
-    static StoredVersion requireAttached(KeyReader keys, long lease, Bytes key) {
-        StoredVersion current = keys.latest(key);
-        if (current == null || current.lease() != lease) {
-            throw new IllegalStateException(
-                    "key %s is attached to lease %x, which it does not carry"
-                            .formatted(key, lease));
-        }
-        return current;
+    /// Collects up to `maxKeys` keys of a lease within the [MemoryLimit].
+    ///
+    /// @return whether all its keys are within that limit
+    private boolean collectAttached(long lease, int maxKeys, Map<Bytes, StoredVersion> target) {
+        MemoryLimit limit = new MemoryLimit();
+        AttachedKeys.forEach(
+                rows,
+                keys,
+                lease,
+                Bytes.EMPTY,
+                (key, version) -> {
+                    boolean fits = limit.tryAdd(MemoryLimit.ofChange(key, version.valueBytes()));
+                    if (fits && target.size() < maxKeys) {
+                        target.put(key, version);
+                    }
+                    return fits;
+                });
+        return limit.tryAdd(0);
     }
 
     /// Writes the events of another cluster. A revision may be too large for memory, so it may come

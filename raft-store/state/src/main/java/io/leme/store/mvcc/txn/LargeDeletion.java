@@ -44,7 +44,7 @@ public final class LargeDeletion {
 
     private final Command command;
     private final Author author;
-    private final Outcome outcome;
+    private final ResultBuilder outcome;
     private final List<Result> results = new ArrayList<>();
     private int nextOperation;
     private long nextSub;
@@ -56,17 +56,18 @@ public final class LargeDeletion {
 
     /// Builds the result of the command from those of its operations.
     @FunctionalInterface
-    interface Outcome {
+    interface ResultBuilder {
         Result of(long revision, List<Result> results);
     }
 
-    private LargeDeletion(Command command, Author author, Outcome outcome) {
+    private LargeDeletion(Command command, Author author, ResultBuilder outcome) {
         this.command = command;
         this.author = author;
         this.outcome = outcome;
     }
 
-    static LargeDeletion begin(Command command, Author author, Outcome outcome, IndexedBatch rows) {
+    static LargeDeletion begin(
+            Command command, Author author, ResultBuilder outcome, IndexedBatch rows) {
         var envelope = new Envelope(0, 0, Envelope.UNKNOWN_TIME, List.of(command), List.of(author));
         rows.put(Table.META, COMMAND, Bytes.wrap(EnvelopeCodec.encode(envelope)));
         return new LargeDeletion(command, author, outcome);
@@ -111,8 +112,7 @@ public final class LargeDeletion {
         boolean ended =
                 command instanceof Transaction txn
                         ? run(txn.success().get(nextOperation), keys, mutation)
-                        : revokePart(
-                                ((RevokeLease) command).id(), new LeaseTable(rows), keys, mutation);
+                        : revokePart(((RevokeLease) command).id(), rows, keys, mutation);
         nextSub = mutation.nextSub();
         if (ended) {
             nextOperation++;
@@ -153,18 +153,20 @@ public final class LargeDeletion {
         return part.hasRoom();
     }
 
-    private boolean revokePart(long lease, LeaseTable leases, KeyReader keys, Mutation mutation) {
+    private boolean revokePart(long lease, IndexedBatch rows, KeyReader keys, Mutation mutation) {
         var part = new Part();
-        leases.forEachKey(
+        AttachedKeys.forEach(
+                rows,
+                keys,
                 lease,
                 nextKey,
-                key -> {
-                    part.add(key, KeySpaceWriter.requireAttached(keys, lease, key));
+                (key, version) -> {
+                    part.add(key, version);
                     return part.hasRoom();
                 });
         part.versions.forEach(mutation::delete);
         if (part.hasRoom()) {
-            leases.remove(lease);
+            new LeaseTable(rows).remove(lease);
         }
         return part.hasRoom();
     }

@@ -5,6 +5,9 @@
 /// collects its changes in a [io.leme.store.mvcc.txn.Mutation], which gets at most one revision. A
 /// transaction first decides its branches, then checks all preconditions, and only then runs its
 /// operations, as in etcd. So a refused command has changed nothing.
+///
+/// Long ranges are left to the member that answers ([io.leme.store.mvcc.txn.DeferredRanges]). A
+/// [io.leme.store.mvcc.txn.LargeDeletion] is the only command that takes several batches.
 @NullMarked
 package io.leme.store.mvcc.txn;
 

@@ -11,10 +11,12 @@ import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
+import io.leme.store.command.GrantLease;
 import io.leme.store.command.Range;
 import io.leme.store.command.Range.RevisionBounds;
 import io.leme.store.command.Range.SortOrder;
 import io.leme.store.command.Range.SortTarget;
+import io.leme.store.command.RevokeLease;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.storage.CancellableReader;
 import java.nio.file.Path;
@@ -115,6 +117,21 @@ final class LongRangeTest {
                 assertThat(view.range(request)).as("%s", request).isEqualTo(plain.run());
             }
         }
+    }
+
+    @Test
+    void aRevokedLeaseTakesItsKeysFromAmongTheOthers() {
+        state.apply(new GrantLease(1, 60));
+        state.apply(
+                IntStream.range(0, 200)
+                        .mapToObj(i -> put(key(i * 3 / 2), "", 1))
+                        .toArray(Command[]::new));
+
+        state.apply(new RevokeLease(1));
+
+        assertThat(state.range(Range.of(ALL)).kvs())
+                .hasSize(KEYS - 200)
+                .allMatch(kv -> kv.lease() == 0);
     }
 
     private long rowsOf(Range request, long expectedCount) {
