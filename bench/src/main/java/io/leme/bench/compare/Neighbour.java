@@ -62,11 +62,13 @@ public enum Neighbour {
     }
 
     static Neighbour of(String word) {
-        List<String> words = Stream.of(values()).map(Neighbour::word).toList();
-        if (!words.contains(word)) {
-            throw new IllegalArgumentException("a neighbour is one of " + words + ", not " + word);
+        for (Neighbour each : values()) {
+            if (each.word().equals(word)) {
+                return each;
+            }
         }
-        return values()[words.indexOf(word)];
+        List<String> known = Stream.of(values()).map(Neighbour::word).toList();
+        throw new IllegalArgumentException("a neighbour is one of " + known + ", not " + word);
     }
 
     /// Writes what the job reads, and returns its call.

@@ -50,7 +50,7 @@ public final class StoreGrowth {
     public static final List<GrowthRow<StoreGrowth>> ROWS =
             List.of(
                     new GrowthRow<>("put", BYSTANDERS, 20_000, "keys", StoreGrowth::put),
-                    new GrowthRow<>("watch", WORK, 200, "watchers", StoreGrowth::watch),
+                    new GrowthRow<>("watch", WORK, 500, "watchers", StoreGrowth::watch),
                     new GrowthRow<>(
                             "other-watches",
                             BYSTANDERS,
@@ -194,13 +194,11 @@ public final class StoreGrowth {
     private TimedOperation deletedKeys(int size) throws InterruptedException {
         KeyGenerator keys = fill(size + 1, 20);
         delete(keys, 0, size / 2);
+        // The put comes between, because a compaction keeps the deletions of its own revision.
+        Loads.putAll(connections, new KeyGenerator("other/", 1, 0));
+        var compaction = CompactionRequest.newBuilder().setRevision(revision()).setPhysical(true);
+        var _ = kv().compact(compaction.build());
         delete(keys, size / 2, size);
-        var _ =
-                kv().compact(
-                                CompactionRequest.newBuilder()
-                                        .setRevision(revision() - 1)
-                                        .setPhysical(true)
-                                        .build());
         return range(Loads.all(keys).setLimit(1), 1, List.of(keys.at(size)));
     }
 
