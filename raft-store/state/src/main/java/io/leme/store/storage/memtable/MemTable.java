@@ -300,21 +300,31 @@ final class MemTable {
 
     /// Length of the common prefix of two keys.
     int sharedKeyBytes(int row, int other) {
-        ByteBuffer key = keyBuffer(row);
-        int different = key.mismatch(keyBuffer(other));
-        return different < 0 ? key.remaining() : different;
+        int position = index[indexOf(row, POSITION)];
+        int otherPosition = index[indexOf(other, POSITION)];
+        byte[] source = chunkOf(position);
+        byte[] otherSource = chunkOf(otherPosition);
+        int from = startOf(position) + HEADER_BYTES;
+        int otherFrom = startOf(otherPosition) + HEADER_BYTES;
+        int length = Math.min(keyLength(source, position), keyLength(otherSource, otherPosition));
+        int different =
+                Arrays.mismatch(
+                        source, from, from + length, otherSource, otherFrom, otherFrom + length);
+        return different < 0 ? length : different;
     }
 
     /// Eight bytes of the key from `offset` on as a big-endian number, padded with zeros.
     long keyBytesFrom(int row, int offset) {
-        ByteBuffer key = keyBuffer(row);
-        int from = key.position() + offset;
-        if (from + Long.BYTES <= key.limit()) {
-            return key.getLong(from);
+        int position = index[indexOf(row, POSITION)];
+        byte[] source = chunkOf(position);
+        int from = startOf(position) + HEADER_BYTES + offset;
+        int end = from - offset + keyLength(source, position);
+        if (from + Long.BYTES <= end) {
+            return (long) BIG_LONG.get(source, from);
         }
         long bytes = 0;
         for (int i = from; i < from + Long.BYTES; i++) {
-            bytes = bytes << Byte.SIZE | (i < key.limit() ? key.get(i) & 0xffL : 0);
+            bytes = bytes << Byte.SIZE | (i < end ? source[i] & 0xffL : 0);
         }
         return bytes;
     }
