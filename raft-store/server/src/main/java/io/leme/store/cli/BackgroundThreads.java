@@ -44,6 +44,7 @@ public final class BackgroundThreads {
                     "rocksdb:high",
                     "rocksdb:low",
                     "sweep",
+                    "sweep-worker",
                     "scans",
                     "transactions");
 

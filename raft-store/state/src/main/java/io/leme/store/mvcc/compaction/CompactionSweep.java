@@ -13,8 +13,8 @@ import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// Removes the versions and events from disk that a compaction has hidden, in bounded steps.
@@ -31,13 +31,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A sweep is local to its member. Its progress differs between members, but no reply depends on
 /// it, because every read checks the compact revision first. The progress is stored in rows of its
-/// own, in the same batch as the changes, so that a sweep continues after a restart.
+/// own, after the changes, so that a sweep continues after a restart. It may then repeat a step.
 final class CompactionSweep {
     /// Row name of the progress of the second phase: the first event that was not scanned.
     private static final Bytes REMOVE_PROGRESS = Bytes.utf8("sweep");
 
     private final Backend backend;
     private final int maxRows;
+    private final int batchRows;
+    private final SweepWorkers workers;
     private final CompactionStats stats;
     private final ValueCopy copy;
     private final LifetimeSweep lifetimes;
@@ -46,12 +48,15 @@ final class CompactionSweep {
     private Bytes nextRelease = ValueTable.FIRST_RELEASE;
 
     /// @param maxRows the maximum number of events that one step scans
-    CompactionSweep(Backend backend, int maxRows, CompactionStats stats) {
+    /// @param executor runs the parts of a step
+    CompactionSweep(Backend backend, int maxRows, CompactionStats stats, Executor executor) {
         this.stats = stats;
         this.backend = backend;
         this.maxRows = maxRows;
-        this.copy = new ValueCopy(backend, maxRows);
-        this.lifetimes = new LifetimeSweep(backend, maxRows);
+        this.batchRows = Math.min(maxRows, SweepWorkers.ROWS_PER_BATCH);
+        this.workers = new SweepWorkers(executor);
+        this.copy = new ValueCopy(backend, maxRows, workers);
+        this.lifetimes = new LifetimeSweep(backend, batchRows);
     }
 
     /// Runs one step; returns false if there is nothing left to do.
@@ -69,21 +74,19 @@ final class CompactionSweep {
             return true;
         }
 
+        SweepScan scan = SweepScan.of(backend, from, end, maxRows, CompactionSweep::superseded);
+        workers.map(scan.rows(), this::removeVersions).forEach(stats::removed);
+        boolean last = scan.next().equals(end);
         Batch batch = backend.newBatch();
-        List<Bytes> superseded = new ArrayList<>();
-        Bytes next = findSuperseded(from, end, superseded);
-        // In order, because the engine then finds the place of each from that of the last.
-        superseded.stream().sorted().forEach(row -> batch.delete(Table.PAST, row));
-        stats.removed(superseded.size());
-        if (next == null) {
+        if (last) {
             batch.deleteRange(Table.REVISIONS, EventRow.firstOf(0), EventRow.firstOf(target));
         }
-        putCursor(batch, REMOVE_PROGRESS, next == null ? end : next);
+        putCursor(batch, REMOVE_PROGRESS, scan.next());
         backend.writeInBackground(batch);
-        if (next == null) {
+        if (last) {
             stats.ended();
         }
-        return next != null;
+        return !last;
     }
 
     /// Removes some of the released values; returns false if there are none left.
@@ -92,7 +95,7 @@ final class CompactionSweep {
         int removed = 0;
         try (Cursor releases =
                 backend.cursor(Table.META, nextRelease, ValueTable.endOfReleases(target))) {
-            for (; removed < maxRows && releases.next(); removed++) {
+            for (; removed < batchRows && releases.next(); removed++) {
                 nextRelease = releases.key();
                 batch.delete(Table.VALUES, ValueTable.releasedBy(nextRelease));
                 batch.delete(Table.META, nextRelease);
@@ -104,25 +107,16 @@ final class CompactionSweep {
         return removed > 0;
     }
 
-    /// Finds the versions that the events from `from` (inclusive) to `end` superseded. An event
-    /// that created its key superseded none. Returns the first event that was not scanned, or null
-    /// if all were.
-    private @Nullable Bytes findSuperseded(Bytes from, Bytes end, List<Bytes> rows) {
-        try (Cursor events = backend.cursor(Table.REVISIONS, from, end)) {
-            for (int scanned = 0; events.next(); scanned++) {
-                Bytes row = events.key();
-                if (scanned == maxRows) {
-                    return row;
-                }
-                ByteBuffer event = events.value();
-                if (!EventRow.createsKey(event)) {
-                    Bytes key = EventRow.keyOf(event);
-                    long revision = EventRow.revisionOf(row);
-                    rows.add(new PastKey(key, revision).toRow());
-                }
-            }
-        }
-        return null;
+    /// The version that an event superseded. An event that created its key superseded none.
+    private static @Nullable PastKey superseded(long revision, ByteBuffer event) {
+        return EventRow.createsKey(event) ? null : new PastKey(EventRow.keyOf(event), revision);
+    }
+
+    private int removeVersions(List<Bytes> rows) {
+        Batch batch = backend.newBatch();
+        rows.forEach(row -> batch.delete(Table.PAST, row));
+        backend.writeInBackground(batch);
+        return rows.size();
     }
 
     private static void putCursor(Batch batch, Bytes name, Bytes next) {

@@ -1,9 +1,14 @@
 package io.leme.store.mvcc.compaction;
 
+import io.leme.store.base.StoreBudget;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.storage.Backend;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -12,11 +17,22 @@ import org.jspecify.annotations.Nullable;
 /// Runs a [CompactionSweep] on a thread of its own after each compaction. It pauses between steps,
 /// so that requests have priority.
 ///
-/// Threads: the sweep runs on one thread, which holds no lock while it works. [#close] waits for
-/// the end of the current step, which is bounded. The future of [#completed] completes on the
-/// sweep's thread.
+/// Threads: the sweep runs on one thread, which holds no lock while it works, and leaves lookups
+/// and writes to a few workers. [#close] waits for the end of the current step, which is bounded.
+/// The future of [#completed] completes on the sweep's thread.
 public final class CompactionSweeper implements AutoCloseable {
-    private static final int ROWS_PER_STEP = 1_000;
+    /// The more rows a step sorts, the closer they are to each other in the engine.
+    private static final int ROWS_PER_STEP = 32_000;
+
+    /// Each worker may hold a batch of megabytes, so a small heap has only one.
+    private static final int WORKERS =
+            Math.clamp(
+                    Math.min(
+                            Runtime.getRuntime().availableProcessors() / 2,
+                            StoreBudget.ofHeap().cacheBytes() / (8 << 20)),
+                    1,
+                    4);
+
     private static final long PAUSE_MILLIS = 1;
 
     private final Backend backend;
@@ -76,8 +92,9 @@ public final class CompactionSweeper implements AutoCloseable {
 
     private void run() {
         CompletableFuture<Void> current = awaitWork();
-        try {
-            while (current != null && sweepAll()) {
+        ThreadFactory threads = Thread.ofPlatform().daemon().name("sweep-worker").factory();
+        try (ExecutorService workers = Executors.newFixedThreadPool(WORKERS, threads)) {
+            while (current != null && sweepAll(workers)) {
                 current.complete(null);
                 current = awaitWork();
             }
@@ -88,9 +105,9 @@ public final class CompactionSweeper implements AutoCloseable {
     }
 
     /// Returns false if the sweeper was closed before the end of the sweep.
-    private boolean sweepAll() {
+    private boolean sweepAll(Executor workers) {
         stats.started();
-        CompactionSweep sweep = new CompactionSweep(backend.drainToEngine(), ROWS_PER_STEP, stats);
+        var sweep = new CompactionSweep(backend.drainToEngine(), ROWS_PER_STEP, stats, workers);
         boolean more = sweep.step();
         while (more && pause()) {
             more = sweep.step();

@@ -13,10 +13,14 @@ import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.NavigableSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The first phase of a [CompactionSweep] to the compact revision C: copies values into those rows
@@ -33,7 +37,7 @@ final class ValueCopy {
 
     private static final Bytes REMOVED_PROGRESS = Bytes.utf8("sweep.removed");
 
-    /// A step ends with the value that exceeds this number of written bytes.
+    /// A batch ends with the value that exceeds this number of written bytes.
     private static final long MAX_BYTES = 4L << 20;
 
     /// An event that is removed takes a seek, which costs about so many of the others' lookups.
@@ -44,6 +48,7 @@ final class ValueCopy {
 
     private final Backend backend;
     private final int maxRows;
+    private final SweepWorkers workers;
 
     /// Keys whose first event after `doneTarget` is done. Only that one can have superseded an
     /// older version.
@@ -78,7 +83,8 @@ final class ValueCopy {
     }
 
     /// @param maxRows the maximum number of events that one step scans
-    ValueCopy(Backend backend, int maxRows) {
+    ValueCopy(Backend backend, int maxRows, SweepWorkers workers) {
+        this.workers = workers;
         this.backend = backend;
         this.maxRows = maxRows;
     }
@@ -97,54 +103,58 @@ final class ValueCopy {
             removed = new Progress(EventRow.firstOf(oldest), EventRow.firstOf(target));
         }
         if (removed != null) {
-            return advance(REMOVED_PROGRESS, removed, target, this::scanRemoved);
+            SweepScan.RowOfEvent visibleFrom =
+                    (_, event) -> new PastKey(EventRow.keyOf(event), target + 1);
+            return advance(REMOVED_PROGRESS, removed, target, visibleFrom, this::firstRows);
         }
         Progress remaining =
                 kept == null ? new Progress(EventRow.firstOf(target + 1), endOfAll) : kept;
-        return advance(KEPT_PROGRESS, remaining, target, this::scanKept);
+        SweepScan.RowOfEvent superseded =
+                (revision, event) -> firstSuperseded(revision, event, target);
+        return advance(KEPT_PROGRESS, remaining, target, superseded, this::exactRows);
     }
 
-    private interface Scan {
-        /// Returns the first event that was not dealt with, or the end if all were.
-        Bytes run(Progress remaining, long target, Batch batch);
+    /// A row of `past` that stays, and whose value is in the event at `mod`, which does not.
+    private record Dependent(Bytes pastKey, Bytes row, long mod) {}
+
+    private interface Lookup {
+        List<Dependent> run(List<Bytes> pastKeys, long target);
     }
 
-    private boolean advance(Bytes name, Progress remaining, long target, Scan scan) {
+    /// If a batch gets full, the next step scans the same events and finds fewer values to copy.
+    private boolean advance(
+            Bytes name, Progress remaining, long target, SweepScan.RowOfEvent rows, Lookup lookup) {
         if (remaining.from.compareTo(remaining.end) >= 0) {
             return false;
         }
+        SweepScan scan = SweepScan.of(backend, remaining.from, remaining.end, maxRows, rows);
+        // They are copied in the order of their events, so that each block of those is read once.
+        List<Dependent> dependents =
+                workers.map(scan.rows(), part -> lookup.run(part, target)).stream()
+                        .flatMap(List::stream)
+                        .sorted(Comparator.comparingLong(Dependent::mod))
+                        .toList();
+        boolean complete = !workers.map(dependents, this::copy).contains(false);
+        if (!complete) {
+            forgetDone();
+        }
         Batch batch = backend.newBatch();
-        Bytes next = scan.run(remaining, target, batch);
-        batch.put(Table.META, name, remaining.toRow(target, next));
+        batch.put(
+                Table.META, name, remaining.toRow(target, complete ? scan.next() : remaining.from));
         backend.writeInBackground(batch);
         return true;
     }
 
-    private Bytes scanKept(Progress remaining, long target, Batch batch) {
-        try (Cursor events = backend.cursor(Table.REVISIONS, remaining.from, remaining.end)) {
-            long bytes = 0;
-            for (int scanned = 0; events.next(); scanned++) {
-                Bytes event = events.key();
-                if (scanned == maxRows || bytes > MAX_BYTES) {
-                    return event;
-                }
-                ByteBuffer eventRow = events.value();
-                Bytes key = EventRow.keyOf(eventRow);
-                if (!mayBeFirst(key, target) || EventRow.createsKey(eventRow)) {
-                    continue;
-                }
-                Bytes pastKey = new PastKey(key, EventRow.revisionOf(event)).toRow();
-                Bytes row = backend.get(Table.PAST, pastKey);
-                bytes += row == null ? 0 : copy(pastKey, row.toBuffer(), target, batch);
-            }
-        }
-        return remaining.end;
+    private @Nullable PastKey firstSuperseded(long revision, ByteBuffer event, long target) {
+        Bytes key = EventRow.keyOf(event);
+        return mayBeFirst(key, target) && !EventRow.createsKey(event)
+                ? new PastKey(key, revision)
+                : null;
     }
 
     private boolean mayBeFirst(Bytes key, long target) {
         if (target != doneTarget || doneBytes > MAX_DONE_BYTES) {
-            done.clear();
-            doneBytes = 0;
+            forgetDone();
             doneTarget = target;
         }
         boolean added = done.add(key);
@@ -152,49 +162,63 @@ final class ValueCopy {
         return added;
     }
 
-    /// If the batch gets full, the next step scans the same events and finds fewer values to copy.
-    private Bytes scanRemoved(Progress remaining, long target, Batch batch) {
-        NavigableSet<Bytes> visibleFrom = new TreeSet<>();
-        Bytes next = remaining.end;
-        try (Cursor events = backend.cursor(Table.REVISIONS, remaining.from, remaining.end)) {
-            for (int scanned = 0; events.next(); scanned++) {
-                if (scanned == maxRows) {
-                    next = events.key();
-                    break;
-                }
-                visibleFrom.add(new PastKey(EventRow.keyOf(events.value()), target + 1).toRow());
-            }
-        }
-        return visibleFrom.isEmpty() || copyFirstRows(visibleFrom, target, batch)
-                ? next
-                : remaining.from;
+    private void forgetDone() {
+        done.clear();
+        doneBytes = 0;
     }
 
-    /// Copies the value of the first row at or after each bound; false if the batch got full. Such
-    /// a row may be of a later key, and even hidden.
-    private boolean copyFirstRows(NavigableSet<Bytes> bounds, long target, Batch batch) {
-        try (Cursor past = backend.cursor(Table.PAST, bounds.first(), null)) {
-            long bytes = 0;
-            boolean more = past.next();
-            while (more && bytes <= MAX_BYTES) {
-                Bytes pastKey = past.key();
-                if (PastKey.supersededAtOf(pastKey) > target) {
-                    bytes += copy(pastKey, past.value(), target, batch);
-                }
-                Bytes bound = bounds.higher(pastKey);
-                more = bound != null && past.seek(bound);
+    private List<Dependent> exactRows(List<Bytes> pastKeys, long target) {
+        List<Dependent> found = new ArrayList<>();
+        for (Bytes pastKey : pastKeys) {
+            Bytes row = backend.get(Table.PAST, pastKey);
+            if (row != null) {
+                addIfDependent(pastKey, row.toBuffer(), target, found);
             }
-            return !more;
+        }
+        return found;
+    }
+
+    /// Looks at the first row at or after each bound. It may be of a later key, and even hidden.
+    private List<Dependent> firstRows(List<Bytes> bounds, long target) {
+        List<Dependent> found = new ArrayList<>();
+        Bytes until = PastKey.firstOf(PastKey.of(bounds.getLast()).key().successor());
+        try (Cursor past = backend.cursor(Table.PAST, bounds.getFirst(), until)) {
+            Bytes pastKey = Bytes.EMPTY;
+            for (Bytes bound : bounds) {
+                if (pastKey.compareTo(bound) < 0) {
+                    if (!past.seek(bound)) {
+                        break;
+                    }
+                    pastKey = past.key();
+                    addIfDependent(pastKey, past.value(), target, found);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static void addIfDependent(
+            Bytes pastKey, ByteBuffer row, long target, List<Dependent> found) {
+        long mod = PastRow.modOf(row);
+        if (PastRow.needsEvent(row) && mod < target && PastKey.supersededAtOf(pastKey) > target) {
+            found.add(new Dependent(pastKey, Bytes.from(row), mod));
         }
     }
 
-    /// @return how many bytes were added to the batch
-    private int copy(Bytes pastKey, ByteBuffer row, long target, Batch batch) {
-        if (!PastRow.needsEvent(row) || PastRow.modOf(row) >= target) {
-            return 0;
+    /// Writes rows with their values in one batch. Returns false if that got full before the last.
+    private boolean copy(List<Dependent> dependents) {
+        Map<Bytes, Bytes> sorted = new TreeMap<>();
+        Iterator<Dependent> left = dependents.iterator();
+        long bytes = 0;
+        while (left.hasNext() && bytes <= MAX_BYTES) {
+            Dependent next = left.next();
+            Bytes row = PastRow.of(PastRow.version(next.row.toBuffer(), backend), false);
+            sorted.put(next.pastKey, row);
+            bytes += row.length();
         }
-        Bytes rowWithValue = PastRow.of(PastRow.version(row, backend), false);
-        batch.put(Table.PAST, pastKey, rowWithValue);
-        return rowWithValue.length();
+        Batch batch = backend.newBatch();
+        sorted.forEach((pastKey, row) -> batch.put(Table.PAST, pastKey, row));
+        backend.writeInBackground(batch);
+        return !left.hasNext();
     }
 }

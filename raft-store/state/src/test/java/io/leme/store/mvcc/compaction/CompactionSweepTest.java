@@ -9,6 +9,7 @@ import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Put;
 import io.leme.store.command.Transaction;
+import io.leme.store.command.TxnOperation;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.cache.LatestVersionCache;
 import io.leme.store.mvcc.hash.StateHash;
@@ -32,6 +33,8 @@ import io.leme.store.storage.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 public final class CompactionSweepTest {
     private static final int ONE_ROW = 1;
@@ -207,9 +211,12 @@ public final class CompactionSweepTest {
             }
             change(backend, keys -> keys.compact(new Compact(6)));
 
-            newSweep(backend, 1000).step();
+            CompactionSweep sweep = newSweep(backend, 1000);
+            sweep.step();
 
             assertThat(wholeRows(backend)).isEqualTo(2);
+            sweep.step();
+            assertThat(wholeRows(backend)).isEqualTo(3);
         }
     }
 
@@ -278,6 +285,39 @@ public final class CompactionSweepTest {
 
             assertThat(newSweep(backend, ONE_ROW).step()).isFalse();
         }
+    }
+
+    /// With many later revisions, the sweep finds the values from the events that it removes.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30})
+    void severalWorkersCopyAndRemoveAllPartsOfAStep(int laterRevisions) {
+        List<String> names = LongStream.range(0, 2_500).mapToObj(Long::toString).toList();
+        try (Backend backend = BackendKind.ROCKSDB.factory().open(root);
+                ExecutorService workers = Executors.newFixedThreadPool(3)) {
+            putAll(backend, names, "removed ");
+            putAll(backend, names, "copied ");
+            putAll(backend, List.of("at the compact revision"), "");
+            putAll(backend, names, "latest ");
+            for (int i = 0; i < laterRevisions; i++) {
+                putAll(backend, List.of("later " + i), "");
+            }
+            change(backend, keys -> keys.compact(new Compact(4)));
+            var stats = new CompactionStats();
+
+            var sweep = new CompactionSweep(backend, 10_000, stats, workers);
+            assertThat(List.of(sweep.step(), sweep.step())).containsExactly(true, false);
+
+            assertThat(stats.removed()).isEqualTo(names.size());
+            assertThat(past(backend)).hasSameSizeAs(names);
+            assertThat(revisions(backend)).startsWith(4L);
+            assertThat(names).allMatch(name -> valueAt(backend, name, 4).equals("copied " + name));
+        }
+    }
+
+    private static void putAll(Backend backend, List<String> names, String prefix) {
+        List<TxnOperation> puts =
+                names.stream().<TxnOperation>map(name -> put(name, prefix + name)).toList();
+        change(backend, keys -> keys.txn(new Transaction(List.of(), puts, List.of())));
     }
 
     private static void fillAndCompact(Backend backend) {
@@ -388,6 +428,6 @@ public final class CompactionSweepTest {
     }
 
     private static CompactionSweep newSweep(Backend backend, int maxRows) {
-        return new CompactionSweep(backend, maxRows, new CompactionStats());
+        return new CompactionSweep(backend, maxRows, new CompactionStats(), Runnable::run);
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// drained, and while other cursors of older and newer snapshots find gaps.
 final class TombstoneModelTest {
     private static final int KEYS = 900;
-    private static final int STEPS = Integer.getInteger("leme.model.steps", 250);
+    private static final int STEPS = 250;
 
     @TempDir private Path root;
 
