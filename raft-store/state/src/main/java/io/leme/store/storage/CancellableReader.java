@@ -65,11 +65,6 @@ public final class CancellableReader implements Reader {
         }
 
         @Override
-        public ByteBuffer valuePrefix(int bytes) {
-            return cursor.valuePrefix(bytes);
-        }
-
-        @Override
         public void close() {
             cursor.close();
         }

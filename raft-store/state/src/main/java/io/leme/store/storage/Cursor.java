@@ -36,11 +36,6 @@ public interface Cursor extends AutoCloseable {
     /// method, so that scans over keys are cheap.
     ByteBuffer value();
 
-    /// Like [#value], but may leave out what follows the first `bytes` bytes.
-    default ByteBuffer valuePrefix(int bytes) {
-        return value();
-    }
-
     @Override
     void close();
 }

@@ -138,11 +138,6 @@ public final class OverlayCursor implements Cursor {
     }
 
     @Override
-    public ByteBuffer valuePrefix(int bytes) {
-        return onBelow ? below.valuePrefix(bytes) : value();
-    }
-
-    @Override
     public void close() {
         closed = true;
         below.close();

@@ -260,22 +260,6 @@ final class BackendContractTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aValuePrefixHasTheFirstBytesAndNoneBeyondTheValue(BackendKind kind) {
-        try (Backend backend = open(kind)) {
-            put(backend, text("a"), text("12345"));
-            backend.flush();
-            try (Cursor cursor = backend.cursor(Table.LIVE, Bytes.EMPTY, null)) {
-                assertThat(cursor.next()).isTrue();
-
-                assertThat(Bytes.from(cursor.valuePrefix(2))).isIn(text("12"), text("12345"));
-                assertThat(Bytes.from(cursor.valuePrefix(9))).isEqualTo(text("12345"));
-                assertThat(Bytes.from(cursor.valuePrefix(9_000))).isEqualTo(text("12345"));
-            }
-        }
-    }
-
     private Backend open(BackendKind kind) {
         return kind.factory().open(root.resolve("live"));
     }

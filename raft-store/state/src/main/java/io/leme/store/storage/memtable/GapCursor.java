@@ -164,11 +164,6 @@ final class GapCursor implements Cursor {
         return rows().value();
     }
 
-    @Override
-    public ByteBuffer valuePrefix(int bytes) {
-        return rows().valuePrefix(bytes);
-    }
-
     private void requireOpen() {
         if (closed) {
             throw new IllegalStateException("cursor is closed");

@@ -130,15 +130,6 @@ final class RocksCursor implements Cursor {
         return ByteBuffer.wrap(value, 0, length);
     }
 
-    @Override
-    public ByteBuffer valuePrefix(int bytes) {
-        if (bytes > value.length) {
-            return value();
-        }
-        requireOpen();
-        return ByteBuffer.wrap(value, 0, Math.min(bytes, iterator.value(value, 0, bytes)));
-    }
-
     private void requireOpen() {
         if (closed) {
             throw new IllegalStateException("cursor is closed");
