@@ -47,7 +47,8 @@ final class MemTableInterleavingTest {
                 .ignoring(HeapBackend.class, Bytes.class, Table.class, KeyPrefixSort.class)
                 // The checker would visit each element of the large arrays, and knows no views of
                 // byte arrays.
-                .ignoringMethods(MemTable.class, "<init>", "store", "value", "keyLength")
+                .ignoringMethods(
+                        MemTable.class, "<init>", "store", "value", "isDeletion", "keyLength")
                 .ignoringMethods(PointLookupCache.class, "<init>")
                 .observing(SortedIndex.class)
                 .stop(Rows::close)
