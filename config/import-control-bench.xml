@@ -21,6 +21,7 @@
   <allow pkg="ch.qos.logback"/>
 
   <subpackage name="micro">
+    <allow pkg="com.sun.management"/>
     <allow pkg="org.apache.ratis"/>
   </subpackage>
 </import-control>

@@ -63,6 +63,7 @@ public final class BenchMain {
                 var _ = ClusterCertificates.create(Path.of(line.operands().getFirst()));
                 yield 0;
             }
+            case "bench stages" -> new StagesCommand(line).run();
             case "bench jmh" -> {
                 Main.main(withAllocationRates(line.operands()).toArray(String[]::new));
                 yield 0;

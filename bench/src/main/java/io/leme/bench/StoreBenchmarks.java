@@ -5,6 +5,8 @@ import io.leme.bench.cluster.DataDirectory;
 import io.leme.bench.cluster.ProcFiles;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.cost.CostRun;
+import io.leme.bench.cost.SerialCosts;
+import io.leme.bench.cost.SerialRun;
 import io.leme.bench.follow.FollowRun;
 import io.leme.bench.load.Pace;
 import io.leme.bench.report.Spread;
@@ -22,8 +24,10 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
     private static final int MEMBERS = 3;
     private static final int MAX_IN_FLIGHT = 1000;
     private static final int MAX_VALUE_BYTES = 1_500_000;
+    private static final int ROUND_PUTS = 20_000;
 
-    /// Reports counts, because they are reproducible on a noisy machine, where times are not.
+    /// Reports counts, because they are reproducible on a noisy machine, where times are not. The
+    /// times of the serial threads follow.
     int cost() throws IOException, InterruptedException {
         int puts = line.number("--puts");
         List<Integer> sizes = line.list("--value-sizes", Integer::valueOf);
@@ -31,6 +35,12 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
             throw new IllegalArgumentException(
                     "at least one put is required, with 1 to " + MAX_VALUE_BYTES + " bytes");
         }
+        var plan =
+                new SerialRun.Plan(
+                        line.period("--warm-up"),
+                        line.period("--duration"),
+                        ROUND_PUTS,
+                        javaOptions());
         if (ProcFiles.read("vmstat").isEmpty()) {
             throw new IOException("this benchmark requires the /proc file system of Linux");
         }
@@ -40,8 +50,16 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
             System.out.println(machine());
             System.out.print(
                     TextTable.ofColumns(columns.stream().map(StoreBenchmarks::cells).toList()));
-            return 0;
         }
+        if (plan.duration().isPositive()) {
+            try (var data = DataDirectory.create(tempDirectory())) {
+                var loads = SerialRun.measure(plan, data.path(), System.err::println);
+                System.out.println();
+                System.out.print(
+                        TextTable.ofColumns(loads.stream().map(SerialCosts::cells).toList()));
+            }
+        }
+        return 0;
     }
 
     private static Map<String, String> cells(CostRun.Column column) {

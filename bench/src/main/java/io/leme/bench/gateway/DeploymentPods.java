@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Requests for numbered pods, which belong to as many Deployments as their number needs.
-record DeploymentPods(String collection, List<ReplicaSetPods> owners, int count) {
+public record DeploymentPods(String collection, List<ReplicaSetPods> owners, int count) {
     private static final int PODS_PER_DEPLOYMENT = 500;
     private static final int NODES = 100;
 
     /// Creates the ReplicaSets, in a namespace that has none, and no pod yet.
-    static DeploymentPods prepare(BenchNamespace namespace, int count, int podBytes)
+    public static DeploymentPods prepare(BenchNamespace namespace, int count, int podBytes)
             throws IOException, InterruptedException {
         List<ReplicaSetPods> owners = new ArrayList<>();
         for (int number = 0; number < Math.ceilDiv(count, PODS_PER_DEPLOYMENT); number++) {
@@ -26,7 +26,7 @@ record DeploymentPods(String collection, List<ReplicaSetPods> owners, int count)
         return collection + "/" + owner(pod).name(pod);
     }
 
-    OutgoingRequest create(long pod) {
+    public OutgoingRequest create(long pod) {
         return OutgoingRequest.protobuf(
                 HttpMethod.POST, collection, owner(pod).protobuf(pod, node(pod)));
     }
@@ -38,11 +38,11 @@ record DeploymentPods(String collection, List<ReplicaSetPods> owners, int count)
     }
 
     /// The first report of the pod's kubelet.
-    OutgoingRequest reportRunning(long pod) {
+    public OutgoingRequest reportRunning(long pod) {
         return patchStatus(pod, owner(pod).runningStatus(pod, node(pod)));
     }
 
-    OutgoingRequest patchStatus(long pod, byte[] patch) {
+    public OutgoingRequest patchStatus(long pod, byte[] patch) {
         return OutgoingRequest.protobufPatch(
                 path(pod) + "/status", ReplicaSetPods.STRATEGIC_MERGE_PATCH, patch);
     }

@@ -16,14 +16,15 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
-/// Measures the apply path: one operation is one put of 256 bytes into 100,000 keys, in entries of
-/// 256 puts. It includes decoding, multi-version rows, one RocksDB batch for each entry, and the
-/// new read view.
-public class ApplyPutBenchmark extends StoreBenchmark {
+/// Measures the apply path: one operation is one put into up to 100,000 keys, and one invocation is
+/// one entry. It includes decoding, multi-version rows, one batch for each entry, and the new read
+/// view.
+public class ApplyPutBenchmark extends Microbenchmark {
     private static final int PUTS = 256;
     private static final int KEYS = 100_000;
-    private static final int ENTRIES = 512;
+    private static final int PREPARED_BYTES = 32 << 20;
 
     private final List<byte[]> entries = new ArrayList<>();
 
@@ -34,18 +35,22 @@ public class ApplyPutBenchmark extends StoreBenchmark {
         TIME_AND_AUTHOR
     }
 
+    @Param("256")
+    private int valueBytes;
+
     @Param private Stamping stamping = Stamping.TIME;
 
     private @Nullable StateMachineFixture state;
     private int next;
 
     @Setup
-    public void open() throws IOException {
+    public void open(BenchmarkParams run) throws IOException {
         state = new StateMachineFixture();
         state.apply(new Envelope(1, 0, List.of(new RaiseFormat(StateFormat.STAMPS, List.of()))));
-        Envelopes envelopes = new Envelopes(KEYS);
-        for (int i = 0; i < ENTRIES; i++) {
-            entries.add(EnvelopeCodec.encode(stamped(envelopes.ofPuts(PUTS))));
+        Envelopes envelopes = new Envelopes(KEYS, valueBytes);
+        int puts = run.getOpsPerInvocation();
+        for (int i = 0; i < Math.ceilDiv(PREPARED_BYTES / valueBytes, puts); i++) {
+            entries.add(EnvelopeCodec.encode(stamped(envelopes.ofPuts(puts))));
         }
     }
 
@@ -78,7 +83,7 @@ public class ApplyPutBenchmark extends StoreBenchmark {
     @Benchmark
     @OperationsPerInvocation(PUTS)
     public void put() {
-        Objects.requireNonNull(state).apply(entries.get(next++ % ENTRIES));
+        Objects.requireNonNull(state).apply(entries.get(next++ % entries.size()));
     }
 
     @TearDown

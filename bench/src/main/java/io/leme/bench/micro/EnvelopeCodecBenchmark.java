@@ -14,12 +14,14 @@ import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
-/// Measures the codec of log entries: one operation is one put in an envelope of 256.
+/// Measures the codec of log entries: one operation is one put, and one invocation is one envelope.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -29,13 +31,16 @@ import org.openjdk.jmh.annotations.Warmup;
 public class EnvelopeCodecBenchmark {
     private static final int PUTS = 256;
 
-    private Envelope envelope = new Envelopes(1).ofPuts(1);
+    @Param("256")
+    private int valueBytes;
+
+    private Envelope envelope = new Envelopes(1, 1).ofPuts(1);
     private byte[] encoded = {};
     private byte[] lone = {};
 
     @Setup
-    public void seal() {
-        envelope = new Envelopes(100_000).ofPuts(PUTS);
+    public void seal(BenchmarkParams run) {
+        envelope = new Envelopes(100_000, valueBytes).ofPuts(run.getOpsPerInvocation());
         encoded = EnvelopeCodec.encode(envelope);
         var large =
                 new Put(Bytes.utf8("pod"), Bytes.wrap(new byte[30_000]), 0, false, false, false);

@@ -8,19 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/// Creates envelopes of puts as group commit does, with keys of 18 bytes and values of 256 random
-/// bytes.
+/// Creates envelopes of puts as group commit does, with keys of 18 bytes and a random value.
 final class Envelopes {
-    private static final int VALUE_BYTES = 256;
-
     private final Random random = new Random(1);
     private final Bytes value;
     private final int keys;
     private long sequence;
 
-    Envelopes(int keys) {
+    Envelopes(int keys, int valueBytes) {
         this.keys = keys;
-        byte[] bytes = new byte[VALUE_BYTES];
+        byte[] bytes = new byte[valueBytes];
         random.nextBytes(bytes);
         this.value = Bytes.copyOf(bytes);
     }

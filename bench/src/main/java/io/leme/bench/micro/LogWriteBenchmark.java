@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /// Measures the write and sync of one log entry, with its share of beginning segments, in the
 /// directory for temporary files.
-public class LogWriteBenchmark extends StoreBenchmark {
+public class LogWriteBenchmark extends Microbenchmark {
     private static final int SEGMENT_BYTES = 8 << 20;
     private static final int RATIS_ZEROS = 512 << 10;
 

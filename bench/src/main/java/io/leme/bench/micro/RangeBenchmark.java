@@ -19,14 +19,14 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /// Measures ranges: one operation reads `keys` adjacent keys of 100,000, with values of 256 bytes,
 /// without keeping them.
-public class RangeBenchmark extends StoreBenchmark {
+public class RangeBenchmark extends Microbenchmark {
     private static final int KEYS = 100_000;
     private static final int PUTS = 1000;
 
     @Param({"1", "1000"})
     private int keys;
 
-    private final Envelopes envelopes = new Envelopes(KEYS);
+    private final Envelopes envelopes = new Envelopes(KEYS, 256);
     private @Nullable StateMachineFixture state;
     private int next;
     private long bytes;

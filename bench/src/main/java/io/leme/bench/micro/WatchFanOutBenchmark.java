@@ -11,13 +11,13 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/// Measures the delivery of one event to many watchers: one operation is one applied change of 256
-/// bytes that reaches `watchers` watchers of its prefix on 8 streams.
+/// Measures the delivery of one event to many watchers: one operation is one applied change that
+/// reaches `watchers` watchers of its prefix on 8 streams.
 ///
 /// It includes matching, encoding once, and passing a message to every stream, but no sockets. The
 /// benchmark publishes `burst` changes before it waits: 1 represents an idle store, 64 one with a
 /// busy apply thread.
-public class WatchFanOutBenchmark extends StoreBenchmark {
+public class WatchFanOutBenchmark extends Microbenchmark {
     private static final int CHANGES = 64;
 
     @Param({"1", "100", "1000"})
@@ -26,12 +26,16 @@ public class WatchFanOutBenchmark extends StoreBenchmark {
     @Param({"1", "64"})
     private int burst;
 
-    private final Envelopes envelopes = new Envelopes(100_000);
-    private final Bytes key = envelopes.key(1);
+    @Param("256")
+    private int valueBytes;
+
+    private Bytes value = Bytes.utf8("");
+    private final Bytes key = Bytes.utf8("bench/000000000001");
     private @Nullable WatchHubFixture hub;
 
     @Setup
     public void open() throws IOException {
+        value = new Envelopes(1, valueBytes).value();
         WatchHubFixture opened = new WatchHubFixture();
         for (int i = 0; i < watchers; i++) {
             opened.watch(new KeyInterval(Bytes.utf8("bench/"), Bytes.utf8("bench0")));
@@ -46,7 +50,7 @@ public class WatchFanOutBenchmark extends StoreBenchmark {
         WatchHubFixture target = Objects.requireNonNull(hub);
         long events = target.events();
         for (int i = 0; i < CHANGES; i++) {
-            target.publish(key, envelopes.value());
+            target.publish(key, value);
             events += watchers;
             if ((i + 1) % burst == 0) {
                 target.awaitEvents(events);

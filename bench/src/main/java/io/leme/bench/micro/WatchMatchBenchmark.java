@@ -14,7 +14,7 @@ import org.openjdk.jmh.annotations.TearDown;
 /// Measures the search for matching watchers: one operation is one applied change that reaches one
 /// of `watchers` watchers, each of one key or a small range. The cost should not depend on their
 /// number.
-public class WatchMatchBenchmark extends StoreBenchmark {
+public class WatchMatchBenchmark extends Microbenchmark {
     private static final int CHANGES = 64;
     private static final int SHUFFLED = 1 << 16;
 
@@ -29,13 +29,18 @@ public class WatchMatchBenchmark extends StoreBenchmark {
 
     @Param private Watched watched = Watched.KEY;
 
-    private final Envelopes envelopes = new Envelopes(100_000);
+    @Param("256")
+    private int valueBytes;
+
+    private Bytes value = Bytes.utf8("");
     private @Nullable WatchHubFixture hub;
     private final Bytes[] keys = new Bytes[SHUFFLED];
     private int next;
 
     @Setup
     public void open() throws IOException {
+        var envelopes = new Envelopes(watchers, valueBytes);
+        value = envelopes.value();
         WatchHubFixture opened = new WatchHubFixture();
         for (int i = 0; i < watchers; i++) {
             opened.watch(
@@ -58,7 +63,7 @@ public class WatchMatchBenchmark extends StoreBenchmark {
         WatchHubFixture target = Objects.requireNonNull(hub);
         long events = target.events();
         for (int i = 0; i < CHANGES; i++) {
-            target.publish(keys[next++ & (SHUFFLED - 1)], envelopes.value());
+            target.publish(keys[next++ & (SHUFFLED - 1)], value);
         }
         target.awaitEvents(events + CHANGES);
     }

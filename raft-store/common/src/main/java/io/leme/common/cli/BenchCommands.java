@@ -73,10 +73,13 @@ public final class BenchCommands {
             """
             Starts three members with TLS and sends one put at a time, first to the leader
             and then to a follower. Requires Linux, and strace to count system calls.
-            Bytes written to disk are counted for the whole machine.
+            Bytes written to disk are counted for the whole machine. Then saturates the
+            members, directly and through a gateway, and times each serial thread.
             $ leme bench cost --value-sizes 300,3000
             --puts N = 800  Puts for each size and member.
             --value-sizes LIST = 3000,30000  Sizes of the values in bytes.
+            --duration DURATION = 10s  Length of each saturating load; 0s leaves them out.
+            --warm-up DURATION = 30s  Unmeasured load before each of them.
             """;
 
     private static final String GROWTH =
@@ -374,6 +377,19 @@ public final class BenchCommands {
             $ leme bench certificates ./pki
             """;
 
+    private static final String STAGES =
+            """
+            Runs JMH for about three minutes, from the gateway's decoding of a pod to the
+            delivery of its event. Writes time and allocation to stages.txt and stages.json.
+            $ leme bench stages --baseline leme-bench-stages/stages.json
+            * --baseline FILE  Compare with the stages.json of an earlier run.
+            * --stages LIST  Any of decode, update, patch, encode, parse, envelope, log, apply,
+                sweep, match, fan-out, cache, deliver (default: all).
+            --duration DURATION = 5s  Length of the measurement of each stage.
+            --warm-up DURATION = 7s  Unmeasured time before it.
+            * --output-dir --output DIR = leme-bench-stages  Directory for the results.
+            """;
+
     private static final String JMH =
             """
             Also reports allocation rates. Arguments are passed to JMH: patterns of
@@ -446,6 +462,10 @@ public final class BenchCommands {
                                     "bench verify calm",
                                     "Test that load is not taken for a fault",
                                     VERIFY_CALM + SERVERS)),
+                    new CommandSpec(
+                            "bench stages",
+                            "Measure the stages of put and watch",
+                            STAGES + TEMP_DIR),
                     new CommandSpec("bench jmh [ARG...]", "Run the microbenchmarks", JMH),
                     new CommandSpec("bench ceiling [-FLAG...]", "Run a no-op etcd server", CEILING),
                     new CommandSpec(

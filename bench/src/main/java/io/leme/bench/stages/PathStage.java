@@ -1,0 +1,77 @@
+package io.leme.bench.stages;
+
+import io.leme.bench.micro.ApplyPutBenchmark;
+import io.leme.bench.micro.EnvelopeCodecBenchmark;
+import io.leme.bench.micro.GatewayBenchmark;
+import io.leme.bench.micro.LogWriteBenchmark;
+import io.leme.bench.micro.PodWriteBenchmark;
+import io.leme.bench.micro.RequestParseBenchmark;
+import io.leme.bench.micro.SweepBenchmark;
+import io.leme.bench.micro.WatchCacheBenchmark;
+import io.leme.bench.micro.WatchDeliveryBenchmark;
+import io.leme.bench.micro.WatchFanOutBenchmark;
+import io.leme.bench.micro.WatchMatchBenchmark;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.OptionsBuilder;
+
+/// The stages of a write and its event, in the order of their path. Result files use their names.
+public enum PathStage {
+    DECODE(PodWriteBenchmark.class, "decode", "decodes a pod from protobuf"),
+    UPDATE(PodWriteBenchmark.class, "update", "defaults, tracks fields, validates"),
+    PATCH(PodWriteBenchmark.class, "patch", "does both for a patch instead"),
+    ENCODE(PodWriteBenchmark.class, "encode", "encodes the pod for storage"),
+    PARSE(RequestParseBenchmark.class, "parse", "parses and checks the put"),
+    ENVELOPE(EnvelopeCodecBenchmark.class, "encode", "encodes it for the log"),
+    LOG(LogWriteBenchmark.class, "write", "writes and syncs the entry"),
+    APPLY(ApplyPutBenchmark.class, "put", "decodes and applies the entry"),
+    SWEEP(SweepBenchmark.class, "sweep", "removes the replaced version"),
+    MATCH(WatchMatchBenchmark.class, "change", "encodes for 1 of 100,000 watchers"),
+    FAN_OUT(WatchFanOutBenchmark.class, "change", "encodes for 100 watchers instead"),
+    CACHE(WatchCacheBenchmark.class, "receive", "updates the watch cache"),
+    DELIVER(WatchDeliveryBenchmark.class, "deliver", "encodes the event for a client");
+
+    private static final String VALUE_BYTES = "3000";
+    private static final int SWEPT_VERSIONS = 10_000;
+
+    private final Class<?> benchmark;
+    private final String method;
+    private final String work;
+
+    PathStage(Class<?> benchmark, String method, String work) {
+        this.benchmark = benchmark;
+        this.method = method;
+        this.work = work;
+    }
+
+    /// Selects the benchmark with one value of each parameter.
+    ChainedOptionsBuilder options() {
+        ChainedOptionsBuilder options =
+                new OptionsBuilder()
+                        .include(Pattern.quote(benchmark.getName() + "." + method) + "$")
+                        .param("valueBytes", VALUE_BYTES);
+        return switch (this) {
+            case DECODE, UPDATE, PATCH, ENCODE, PARSE, CACHE, DELIVER -> options;
+            case ENVELOPE -> options.operationsPerInvocation(1);
+            case LOG -> options.param("entryBytes", VALUE_BYTES).param("zeros", "OF_SMALL");
+            case APPLY -> options.operationsPerInvocation(1).param("stamping", "TIME_AND_AUTHOR");
+            case SWEEP -> options.operationsPerInvocation(SWEPT_VERSIONS);
+            case MATCH -> options.param("watchers", "100000").param("watched", "KEY");
+            case FAN_OUT -> options.param("watchers", "100").param("burst", "64");
+        };
+    }
+
+    boolean isInGateway() {
+        return GatewayBenchmark.class.isAssignableFrom(benchmark);
+    }
+
+    public String description() {
+        return (isInGateway() ? "gateway " : "store ") + work;
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

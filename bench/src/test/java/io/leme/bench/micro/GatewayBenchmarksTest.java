@@ -1,0 +1,42 @@
+package io.leme.bench.micro;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+final class GatewayBenchmarksTest {
+    @Test
+    void eachStepOfAWriteCarriesTheChangedCondition() throws InterruptedException {
+        var writes = new PodWriteBenchmark();
+        writes.open();
+        try {
+            assertThat(writes.decode().toString()).contains("probe 100000000002");
+            assertThat(writes.update().toString()).contains("probe 100000000003");
+            assertThat(writes.encode())
+                    .hasSizeBetween(2500, 3500)
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("probe 100000000004");
+            assertThat(writes.patch().toString()).contains("probe 100000000501");
+        } finally {
+            writes.close();
+        }
+    }
+
+    @Test
+    void eachChangeReachesTheWatcherThroughTheCache() throws InterruptedException {
+        var watches = new WatchDeliveryBenchmark();
+        watches.open();
+        try {
+            watches.change();
+            var frames = watches.deliver(new AllocationCounters());
+
+            assertThat(frames).hasSize(64);
+            assertThat(frames.getLast().text()).contains("MODIFIED", "k8s\0", "probe 100000000064");
+        } finally {
+            watches.close();
+        }
+    }
+}

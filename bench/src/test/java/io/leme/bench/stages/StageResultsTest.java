@@ -1,0 +1,59 @@
+package io.leme.bench.stages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class StageResultsTest {
+    private static final StageResults EARLIER =
+            new StageResults(
+                    "old",
+                    Map.of(
+                            PathStage.FAN_OUT,
+                            new StageCost(10, 1, 100),
+                            PathStage.DECODE,
+                            new StageCost(20, 1, 5000)));
+
+    @Test
+    void readsWhatItWrites(@TempDir Path root) throws IOException {
+        assertThat(StageResults.read(Files.writeString(root.resolve("file"), EARLIER.json())))
+                .isEqualTo(EARLIER);
+    }
+
+    @Test
+    void skipsTheStagesOfOtherReleases(@TempDir Path root) throws IOException {
+        Path file =
+                Files.writeString(root.resolve("file"), EARLIER.json().replace("decode", "other"));
+
+        assertThat(StageResults.read(file).costs()).containsOnlyKeys(PathStage.FAN_OUT);
+    }
+
+    @Test
+    void comparesInTheOrderOfThePathAndMarksChangesWithinTheError() {
+        var now =
+                new StageResults(
+                        "new",
+                        Map.of(
+                                PathStage.FAN_OUT,
+                                new StageCost(12, 1, 164),
+                                PathStage.LOG,
+                                new StageCost(1, 0, 0),
+                                PathStage.DECODE,
+                                new StageCost(15, 1, 3000)));
+
+        assertThat(StageTable.ofChanges(EARLIER, now))
+                .isEqualToNormalizingWhitespace(
+                        """
+                        baseline: old
+                        stage    baseline, us  change               baseline, B  change
+                        decode   20.0 +- 1.00  -25%                 5,000        -2,000 B
+                        log      -             -                    -            -
+                        fan-out  10.0 +- 1.00  +20% (within error)  100          +64 B
+                        """);
+    }
+}
