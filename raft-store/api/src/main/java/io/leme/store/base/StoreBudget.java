@@ -55,6 +55,11 @@ public record StoreBudget(long totalBytes) {
         return part(16, 4, 256);
     }
 
+    /// For the cached keys of long ranges.
+    public long keyListBytes() {
+        return part(32, 2, 128);
+    }
+
     /// For the events that each of two ranges at old revisions keeps for its further pages.
     public long eventIndexBytes() {
         return part(10, 1, 32);

@@ -2,10 +2,6 @@ package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
-import io.leme.store.command.DeleteRange;
-import io.leme.store.command.Put;
-import io.leme.store.command.Range;
-import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,19 +50,8 @@ public final class CompletionExecutors implements Executor {
     private static boolean hasSmallResult(Command command) {
         return switch (command) {
             case CallerCommand request -> hasSmallResult(request.command());
-            case TxnOperation operation -> hasSmallResult(operation);
+            case TxnOperation operation -> operation.hasFewKeys();
             default -> true;
-        };
-    }
-
-    private static boolean hasSmallResult(TxnOperation operation) {
-        return switch (operation) {
-            case Put put -> true;
-            case Range range -> range.range().isSingle();
-            case DeleteRange delete -> delete.range().isSingle();
-            case Transaction txn ->
-                    txn.success().stream().allMatch(CompletionExecutors::hasSmallResult)
-                            && txn.failure().stream().allMatch(CompletionExecutors::hasSmallResult);
         };
     }
 

@@ -3,6 +3,7 @@ package io.leme.store.mvcc.range;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.fairness.FairExecutor;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.StoredVersion;
 import java.nio.ByteBuffer;
@@ -56,6 +57,7 @@ final class KeyListCache {
             put(range, list);
             ByteBuffer empty = ByteBuffer.allocate(0);
             for (VersionedKeyValue kv : list.kvs) {
+                FairExecutor.checkpoint();
                 sink.take(
                         kv.key(),
                         empty,

@@ -22,7 +22,7 @@ public final class RecentPages {
     private static final int KNOWN_INDEXES = 32;
 
     private final RangeCounts counts = new RangeCounts();
-    private final KeyListCache keyLists = new KeyListCache(StoreBudget.ofHeap().rangeBytes() / 2);
+    private final KeyListCache keyLists = new KeyListCache(StoreBudget.ofHeap().keyListBytes());
     private volatile long compactRevision = -1;
 
     /// The latest revision, which only the publishing thread uses.
