@@ -23,10 +23,10 @@ class ReadTaskTest {
         long began = ticker.nanos();
         pass(1);
         ReadTask<String> reading =
-                new ReadTask<>(() -> null, view -> slowly("read"), ticker, times);
+                new ReadTask<>(() -> null, queue::add, view -> slowly("read"), ticker, times);
         pass(2);
         reading.confirmed();
-        reading.queue(queue::add);
+        reading.queue();
         pass(3);
         queue.remove().run();
         pass(5);
@@ -45,7 +45,8 @@ class ReadTaskTest {
     @Test
     void aReadThatWasNeverConfirmedWaitedForThatAlone() {
         long began = ticker.nanos();
-        ReadTask<String> reading = new ReadTask<>(() -> null, view -> "read", ticker, times);
+        ReadTask<String> reading =
+                new ReadTask<>(() -> null, queue::add, view -> "read", ticker, times);
         pass(7_000);
 
         assertThat(reading.stages(began, ticker.nanos()))
@@ -55,10 +56,16 @@ class ReadTaskTest {
 
     @Test
     void aFullQueueRefuses() {
-        ReadTask<String> reading = new ReadTask<>(() -> null, view -> "read", ticker, times);
-        reading.queue(task -> {
-            throw new RejectedExecutionException();
-        });
+        ReadTask<String> reading =
+                new ReadTask<>(
+                        () -> null,
+                        _ -> {
+                            throw new RejectedExecutionException();
+                        },
+                        view -> "read",
+                        ticker,
+                        times);
+        reading.queue();
 
         assertThat(((StoreErrorException) reading.exceptionNow()).error())
                 .isEqualTo(StoreError.TOO_MANY_REQUESTS);
