@@ -15,6 +15,7 @@ import io.leme.store.watch.RevisionBatcher;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.WatchResponse;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,27 @@ class WatchResponseMarshallerTest {
             ProtobufEventEncoder.encodeTo(target, large.event());
 
             assertThat(target.clear()).isEqualTo(ByteBuffer.wrap(large.bytes()));
+        }
+    }
+
+    @Test
+    void eventsHaveTheBytesOfGeneratedMessages() {
+        var gone = new VersionedKeyValue(Bytes.utf8("a"), Bytes.EMPTY, 0, 300, 0, 0);
+        var leased = new VersionedKeyValue(gone.key(), LARGE, 128, Long.MAX_VALUE, 7, -5);
+        for (Event event :
+                List.of(
+                        new Event(Event.Kind.DELETE, gone, Optional.of(leased)),
+                        new Event(Event.Kind.PUT, leased, Optional.empty()))) {
+            for (boolean withPrevious : new boolean[] {false, true}) {
+                var message = ProtobufEventEncoder.message(event, withPrevious);
+
+                assertThat(new ProtobufEventEncoder().encode(event, withPrevious))
+                        .isEqualTo(
+                                WatchResponse.newBuilder()
+                                        .addEvents(message)
+                                        .build()
+                                        .toByteArray());
+            }
         }
     }
 
