@@ -23,6 +23,11 @@ import java.util.function.Predicate;
 /// revision.
 final class HistoryScan {
     private static final int MAX_SCANNED_ROWS = 100_000;
+
+    /// A call ends soon where few events are selected, so that its caller can note which keys a
+    /// short run of revisions has, and skip it next time.
+    private static final int MAX_SKIPPED_ROWS = 512;
+
     private static final long MAX_COLLECTED_BYTES =
             Math.min(8 << 20, StoreBudget.ofHeap().watchHubBytes());
 
@@ -36,9 +41,10 @@ final class HistoryScan {
     private List<Event> events = new ArrayList<>();
     private long revision;
     private int scannedRows;
+    private int skippedRows;
     private long collectedBytes;
 
-    /// Of the current revision. Only one that a follower has copied can exceed the [MemoryLimit].
+    /// Of the current revision. Only one that was written in parts can exceed the [MemoryLimit].
     private long previousBytes;
 
     HistoryScan(Reader rows, Predicate<Bytes> filter, boolean withPrevious, long compactRevision) {
@@ -75,6 +81,7 @@ final class HistoryScan {
     private boolean isFull(int maxRevisions) {
         return found.size() >= maxRevisions
                 || scannedRows >= MAX_SCANNED_ROWS
+                || skippedRows >= MAX_SKIPPED_ROWS
                 || collectedBytes >= MAX_COLLECTED_BYTES;
     }
 
@@ -90,11 +97,12 @@ final class HistoryScan {
         scannedRows++;
         Bytes key = EventRow.keyOf(row);
         if (!filter.test(key)) {
+            skippedRows++;
             return;
         }
         var kind = EventRow.isDelete(row) ? Event.Kind.DELETE : Event.Kind.PUT;
         VersionedKeyValue kv = EventRow.version(rowKey, row, rows).toKeyValue(key);
-        collectedBytes += row.remaining() + (EventRow.isSeparate(row) ? kv.value().length() : 0);
+        collectedBytes += MemoryLimit.ofRead(key, kv.value().length());
         events.add(new Event(kind, kv, withPrevious ? previous(kind, kv) : Optional.empty()));
     }
 

@@ -15,7 +15,11 @@ public final class EventBatch {
 
     EventBatch(List<EventField> fields) {
         this.fields = List.copyOf(fields);
-        this.bytes = fields.stream().mapToInt(EventField::length).sum();
+        int sum = 0;
+        for (EventField field : fields) {
+            sum += field.length();
+        }
+        this.bytes = sum;
     }
 
     public List<EventField> fields() {
@@ -32,7 +36,8 @@ public final class EventBatch {
     }
 
     private boolean isJoinable() {
-        return fields.size() > 1 && bytes <= MAX_JOINED_BYTES;
+        boolean isOneArray = fields.size() == 1 && fields.getFirst().event() == null;
+        return !isOneArray && bytes <= MAX_JOINED_BYTES;
     }
 
     /// The memory of the events, with the copy that [#join] may make while they are queued.

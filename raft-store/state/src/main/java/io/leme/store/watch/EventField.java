@@ -2,16 +2,17 @@ package io.leme.store.watch;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.mvcc.revision.Event;
-import io.leme.store.mvcc.revision.ValueTable;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An event as a part of a message. One with a large value is not encoded here: a connection writes
+/// An event as a part of a message. One with large values is not encoded here: a connection writes
 /// it into its own buffer, and a client in this process gets the value without a copy.
 ///
 /// Threads: any.
 public final class EventField {
+    private static final int LARGE_BYTES = 2048;
+
     private final EventEncoder encoder;
     private final Bytes key;
     private final int length;
@@ -24,7 +25,7 @@ public final class EventField {
     EventField(Event event, boolean withPrevious, EventEncoder encoder) {
         this.encoder = encoder;
         this.key = event.kv().key();
-        if (ValueTable.isLarge(event.kv().value())) {
+        if (EncodedEvent.valueBytes(event, withPrevious) >= LARGE_BYTES) {
             this.event =
                     withPrevious ? event : new Event(event.kind(), event.kv(), Optional.empty());
             this.bytes = null;

@@ -1,6 +1,5 @@
 package io.leme.store.watch;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /// Makes messages of event batches. For watchers that asked for it, a batch above the size limit is
@@ -14,30 +13,28 @@ final class EventFragmenter {
         this.fragmentBytes = maxRequestBytes + FRAGMENT_OVERHEAD;
     }
 
-    /// Whether the batch fits into one message.
-    boolean isWhole(HubWatcher watcher, EventBatch batch) {
-        return !watcher.fragment || batch.bytes() < fragmentBytes;
-    }
-
-    /// One message with the whole batch.
-    static WatchMessage.Events whole(HubWatcher watcher, EventBatch batch, long revision) {
-        return new WatchMessage.Events(watcher.id, revision, batch, false);
-    }
-
-    /// At least one message.
+    /// Sends or queues a piece. Returns false when the queue of the client is full; the watcher's
+    /// `next` is then the first revision of the piece.
     ///
     /// @param revision for the response header
-    List<WatchMessage.Events> messages(HubWatcher watcher, EventBatch batch, long revision) {
-        if (isWhole(watcher, batch)) {
-            return List.of(whole(watcher, batch, revision));
+    boolean offer(HubWatcher watcher, RevisionBatcher.Piece piece, long revision) {
+        WatchSendQueue queue = watcher.stream.sendQueue;
+        if (!queue.takesEvents()) {
+            watcher.next = piece.first();
+            return false;
+        }
+        watcher.idle = false;
+        EventBatch batch = piece.events();
+        if (!watcher.fragment || batch.bytes() < fragmentBytes) {
+            queue.add(new WatchMessage.Events(watcher.id, revision, batch, false));
+            return true;
         }
 
         List<EventBatch> parts = batch.pieces(fragmentBytes);
-        List<WatchMessage.Events> messages = new ArrayList<>(parts.size());
         for (int i = 0; i < parts.size(); i++) {
             boolean more = i < parts.size() - 1;
-            messages.add(new WatchMessage.Events(watcher.id, revision, parts.get(i), more));
+            queue.add(new WatchMessage.Events(watcher.id, revision, parts.get(i), more));
         }
-        return messages;
+        return true;
     }
 }

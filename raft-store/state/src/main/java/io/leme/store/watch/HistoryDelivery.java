@@ -1,17 +1,42 @@
 package io.leme.store.watch;
 
+import io.leme.store.base.StoreBudget;
+import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.ReadViewSource;
+import io.leme.store.mvcc.revision.RevisionEvents;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.concurrent.RejectedExecutionException;
 
 /// Sends past events to unsynced watchers until they have received everything that synced watchers
-/// have (etcd: `syncWatchersLoop`).
+/// have (etcd: `syncWatchersLoop`). One read runs at a time.
 ///
-/// Belongs to the hub's thread.
+/// Belongs to the hub's thread, except for the reads themselves.
 final class HistoryDelivery {
+    private static final long MAX_INDEX_BYTES = StoreBudget.ofHeap().watchHubBytes() / 4;
+    private static final long MAX_RECENT_BYTES = StoreBudget.ofHeap().watchHubBytes() / 8;
+    private static final long MAX_REVISION_BYTES =
+            Math.max(64 << 20, StoreBudget.ofHeap().totalBytes() / 2);
+
+    /// A watcher that gets more from one read is [HubWatcher#busy].
+    private static final int BUSY_BYTES = 64 << 10;
+
     private final UnsyncedWatchers unsynced = new UnsyncedWatchers();
-    private final HistoryReadBatcher reads;
+    private final ReadViewSource views;
+    private final EventEncoder encoder;
+    private final Executor reads;
+    private final Executor hub;
     private final EventFragmenter fragmenter;
     private final Listener listener;
+
+    /// The latest of the revisions that were delivered during the present read.
+    private final Queue<RevisionEvents> recent = new ArrayDeque<>();
+
+    private long recentBytes;
+    private HistoryIndex index = new HistoryIndex(MAX_INDEX_BYTES);
+    private boolean reading;
 
     /// Takes over watchers that need no more history.
     interface Listener {
@@ -24,98 +49,117 @@ final class HistoryDelivery {
         void compacted(HubWatcher watcher, long compactRevision);
     }
 
-    /// @param history runs the reads
-    /// @param hub runs tasks on the hub's thread
+    /// @param hub queues tasks for the hub's thread
     HistoryDelivery(
-            HistoryReader reader,
-            Executor history,
-            Consumer<Runnable> hub,
+            ReadViewSource views,
+            EventEncoder encoder,
+            Executor reads,
+            Executor hub,
             EventFragmenter fragmenter,
             Listener listener) {
-        this.reads = new HistoryReadBatcher(reader, history, hub, this::completed);
+        this.views = views;
+        this.encoder = encoder;
+        this.reads = reads;
+        this.hub = hub;
         this.fragmenter = fragmenter;
         this.listener = listener;
     }
 
-    /// Adds an unsynced watcher, which needs the events from `watcher.next` on.
-    ///
-    /// If its stream takes no history now, the stream itself starts the read later. To search for
-    /// such streams here would visit all unsynced watchers once for each watcher of a client that
-    /// stopped reading.
-    void add(HubWatcher watcher) {
-        unsynced.add(watcher);
-        watcher.stream.addUnsynced(watcher.selection);
-        if (watcher.stream.takesHistory()) {
-            read(watcher.selection);
-        }
-    }
-
-    /// Does nothing for a watcher whose history is being read.
-    void remove(HubWatcher watcher) {
-        if (unsynced.remove(watcher)) {
-            watcher.stream.removeUnsynced(watcher.selection);
-        }
-    }
-
-    boolean isReading(EventSelection selection) {
-        return unsynced.isReading(selection);
-    }
-
-    /// Starts a read for the unsynced watchers of `selection`.
-    ///
-    /// @return false when one is running already, or no stream takes history for them
-    boolean read(EventSelection selection) {
-        HubWatcher watcher = unsynced.startRead(selection);
-        if (watcher == null) {
-            return false;
-        }
-        watcher.stream.removeUnsynced(selection);
-        watcher.stream.readStarted();
-        reads.add(watcher, unsynced.startsAbove(watcher.next, selection));
-        return true;
-    }
-
-    /// The result of a read for one watcher goes to all watchers of the selection that can continue
-    /// with it and whose clients read.
-    private void completed(HubWatcher watcher, long from, HistoryReader.Result found) {
-        EventSelection selection = watcher.selection;
-        switch (found) {
-            case HistoryReader.Result.Compacted(long compactRevision) -> {
-                listener.compacted(watcher, compactRevision);
-                unsynced.needingBefore(compactRevision, selection)
-                        .forEach(other -> listener.compacted(other, compactRevision));
-            }
-            case HistoryReader.Result.Chunk chunk -> {
-                deliver(watcher, chunk);
-                for (HubWatcher other : unsynced.continuableWith(selection, from, chunk)) {
-                    if (other.stream.sendQueue.isBelowHalf()) {
-                        remove(other);
-                        deliver(other, chunk);
-                    }
-                }
+    /// Serves the unsynced watchers of a stream, if it takes history. The read starts after the
+    /// tasks that wait, so that their watchers share it.
+    void serve(HubWatchStream stream) {
+        if (stream.takesHistory()) {
+            unsynced.add(stream);
+            if (!reading) {
+                reading = true;
+                hub.execute(this::startRead);
             }
         }
-        unsynced.endRead(selection);
-        read(selection);
-        watcher.stream.readEnded();
     }
 
-    private void deliver(HubWatcher watcher, HistoryReader.Result.Chunk chunk) {
+    /// Has to be called with each revision that synced watchers get.
+    void delivered(RevisionEvents revision) {
+        if (reading) {
+            recent.add(revision);
+            recentBytes += EncodedEvent.heapBytes(revision);
+            while (recentBytes > MAX_RECENT_BYTES) {
+                recentBytes -= EncodedEvent.heapBytes(recent.remove());
+            }
+        }
+    }
+
+    /// Has to be called when past revisions may have other events than before.
+    void forgetIndex() {
+        index = new HistoryIndex(MAX_INDEX_BYTES);
+    }
+
+    private void clearRecent() {
+        recent.clear();
+        recentBytes = 0;
+    }
+
+    private void startRead() {
+        clearRecent();
+        List<HubWatcher> watchers = unsynced.nextTurn();
+        reading = !watchers.isEmpty();
+        if (!reading) {
+            return;
+        }
+        var read = new HistoryRead(watchers, encoder, MAX_REVISION_BYTES);
+        HistoryIndex known = index;
+        try {
+            reads.execute(() -> run(read, known));
+        } catch (RejectedExecutionException stopping) {
+            // The member is closing, which ends all streams.
+        }
+    }
+
+    // Errors of storage must reach the hub, or its watchers would wait for ever.
+    @SuppressWarnings("IllegalCatch")
+    private void run(HistoryRead read, HistoryIndex known) {
+        try (ReadView view = views.open()) {
+            read.run(view, known);
+            hub.execute(() -> deliver(read, 0));
+        } catch (RuntimeException | Error broken) {
+            hub.execute(() -> {
+                throw broken;
+            });
+        }
+    }
+
+    private void deliver(HistoryRead read, int first) {
+        recent.forEach(read::append);
+        clearRecent();
+        List<HubWatcher> watchers = read.watchers();
+        int end = Math.min(first + HubEventLoop.WATCHERS_PER_TASK, watchers.size());
+        for (int i = first; i < end; i++) {
+            switch (read.result(i)) {
+                case HistoryRead.Result.Compacted(long compactRevision) ->
+                        listener.compacted(watchers.get(i), compactRevision);
+                case HistoryRead.Result.Chunk chunk -> send(watchers.get(i), chunk);
+            }
+        }
+        hub.execute(end < watchers.size() ? () -> deliver(read, end) : this::startRead);
+    }
+
+    private void send(HubWatcher watcher, HistoryRead.Result.Chunk chunk) {
         if (watcher.canceled) {
             return;
         }
+        long before = watcher.next;
+        long bytes = 0;
+        watcher.next = Math.max(before, chunk.next());
         for (RevisionBatcher.Piece piece : chunk.pieces()) {
-            if (piece.first() >= watcher.next) {
-                fragmenter
-                        .messages(watcher, piece.events(), chunk.revision())
-                        .forEach(watcher.stream.sendQueue::add);
-                watcher.idle = false;
+            bytes += piece.events().bytes();
+            if (!fragmenter.offer(watcher, piece, chunk.revision())) {
+                break;
             }
         }
-        watcher.chunk = chunk.next();
-        watcher.next = Math.max(watcher.next, chunk.scannedTo() + 1);
-        if (!listener.sync(watcher)) {
-            add(watcher);
+        if (listener.sync(watcher)) {
+            watcher.stream.unsynced.remove(watcher);
+        } else if (watcher.next > before) {
+            watcher.busy = bytes > BUSY_BYTES;
+            watcher.stream.unsynced.addLast(watcher);
         }
     }
 }

@@ -1,8 +1,6 @@
 package io.leme.store.watch;
 
 import io.leme.store.base.StoreBudget;
-import io.leme.store.command.VersionedKeyValue;
-import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// While the loop is idle, the caller of [#deliverHere] takes its place for one round, because
 /// waking a thread costs more than a small round. "The hub's thread" is whichever has the turn.
 public final class HubEventLoop implements AutoCloseable {
+    /// Work on more watchers is divided into several tasks, so that events pass between them.
+    static final int WATCHERS_PER_TASK = 512;
+
     private static final long MOST_QUEUED_BYTES = StoreBudget.ofHeap().watchHubBytes();
     private static final int MOST_REVISIONS_PER_ROUND = 4096;
-    private static final int EVENT_OVERHEAD = 128;
 
     /// Messages are flushed after this many tasks at the latest.
     private static final int MOST_TASKS_PER_FLUSH = 64;
@@ -194,11 +194,7 @@ public final class HubEventLoop implements AutoCloseable {
     private static long bytes(List<RevisionEvents> revisions) {
         long bytes = 0;
         for (RevisionEvents revision : revisions) {
-            for (Event event : revision.events()) {
-                int replaced = event.previous().map(kv -> kv.value().length()).orElse(0);
-                VersionedKeyValue kv = event.kv();
-                bytes += EVENT_OVERHEAD + kv.key().length() + kv.value().length() + replaced;
-            }
+            bytes += EncodedEvent.heapBytes(revision);
         }
         return bytes;
     }

@@ -1,15 +1,11 @@
 package io.leme.store.watch;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 
 /// The watchers of one client stream. Public methods may be called by any thread and queue a task
 /// for the hub; everything else belongs to the hub's thread.
 public final class HubWatchStream {
-    /// The most reads of history that one stream may have pending. Streams share reads, whose size
-    /// is bounded.
-    private static final int MOST_READS = HistoryReadBatcher.MOST_REQUESTS;
-
     /// Watchers with no more queued bytes than this are not backlogged: it is what a few rounds of
     /// delivery produce.
     private static final long FEW_BYTES = 256 * 1024;
@@ -17,27 +13,37 @@ public final class HubWatchStream {
     final WatcherTable watchers = new WatcherTable();
     final WatchSendQueue sendQueue;
     final boolean isQuick;
+    final WatchConnection connection;
+
+    /// The unsynced watchers, beginning with the one that has waited longest for history.
+    final SequencedSet<HubWatcher> unsynced = new LinkedHashSet<>();
+
+    /// Whether its last turn of [UnsyncedWatchers] began at the oldest revision.
+    boolean gathers;
+
+    /// No synced watcher has a higher `next`.
+    long highestNext;
+
     private final WatchHub hub;
     private final HistoryDelivery history;
-
-    /// The number of unsynced watchers for each selection.
-    private final Map<EventSelection, Integer> unsynced = new LinkedHashMap<>();
 
     /// The number of watchers that are counted as backlogged.
     private int backlogged;
 
-    private int reads;
     private boolean closed;
 
-    HubWatchStream(WatchHub hub, HistoryDelivery history, WatchSink sink, QueuedEvents queued) {
+    HubWatchStream(
+            WatchHub hub, HistoryDelivery history, WatchSink sink, WatchConnection connection) {
+        this.connection = connection;
         this.hub = hub;
         this.history = history;
         this.isQuick = sink.isQuick();
-        this.sendQueue = new WatchSendQueue(sink, queued, hub::unflushed, this::updateBacklog);
+        this.sendQueue =
+                new WatchSendQueue(sink, connection.queued, hub::unflushed, this::updateBacklog);
     }
 
     public void create(WatcherSpec request) {
-        hub.run(() -> {
+        connection.execute(() -> {
             if (!closed) {
                 hub.create(this, request);
                 sendQueue.requestHandled();
@@ -47,14 +53,14 @@ public final class HubWatchStream {
 
     /// Responds to a create request with an error.
     public void refuse(String reason) {
-        hub.run(() -> {
+        connection.execute(() -> {
             hub.refuse(this, reason);
             sendQueue.requestHandled();
         });
     }
 
     public void cancel(long id) {
-        hub.run(() -> {
+        connection.execute(() -> {
             hub.cancel(this, id);
             sendQueue.requestHandled();
         });
@@ -63,7 +69,7 @@ public final class HubWatchStream {
     /// Requests one message with the revision up to which all watchers have received everything.
     /// None is sent while a watcher is unsynced, or without watchers.
     public void requestProgress() {
-        hub.run(() -> {
+        connection.execute(() -> {
             hub.progress(this);
             sendQueue.requestHandled();
         });
@@ -71,32 +77,31 @@ public final class HubWatchStream {
 
     /// Counts a request that needs no response.
     public void ignore() {
-        hub.run(sendQueue::requestHandled);
+        connection.execute(sendQueue::requestHandled);
     }
 
     /// Sends progress notifications to the watchers that requested them.
     public void tick() {
-        hub.run(() -> hub.notifyProgress(this));
+        connection.execute(() -> hub.notifyProgress(this));
     }
 
     /// Has to be called when the sink is ready again.
     public void ready() {
-        hub.run(() -> {
+        connection.execute(() -> {
             if (backlogged > 0) {
                 hub.counters().countBacklogRead();
             }
             sendQueue.drain();
-            readHistory();
+            history.serve(this);
         });
     }
 
     /// Ends all watchers. Nothing is sent afterwards; `last` runs once, on the hub's thread.
     public void close(Runnable last) {
-        hub.run(() -> {
+        connection.execute(() -> {
             if (!closed) {
                 closed = true;
                 updateBacklog(0);
-                unsynced.clear();
                 hub.closed(this);
                 sendQueue.clear();
                 last.run();
@@ -115,39 +120,8 @@ public final class HubWatchStream {
         }
     }
 
-    /// One more watcher is unsynced.
-    void addUnsynced(EventSelection selection) {
-        unsynced.merge(selection, 1, Integer::sum);
-    }
-
-    /// One watcher less waits for history.
-    void removeUnsynced(EventSelection selection) {
-        unsynced.computeIfPresent(selection, (_, count) -> count == 1 ? null : count - 1);
-    }
-
     /// History is read only when the client has received most of what was queued.
     boolean takesHistory() {
-        return !closed && reads < MOST_READS && sendQueue.isBelowHalf();
-    }
-
-    void readStarted() {
-        reads++;
-    }
-
-    void readEnded() {
-        reads--;
-        readHistory();
-    }
-
-    private void readHistory() {
-        boolean started = true;
-        while (started && takesHistory()) {
-            started =
-                    unsynced.keySet().stream()
-                            .filter(selection -> !history.isReading(selection))
-                            .findFirst()
-                            .map(history::read)
-                            .orElse(false);
-        }
+        return !closed && !unsynced.isEmpty() && sendQueue.isBelowHalf();
     }
 }

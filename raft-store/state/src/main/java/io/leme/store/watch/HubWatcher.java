@@ -29,8 +29,8 @@ final class HubWatcher {
     boolean canceled;
     boolean idle = true;
 
-    /// The number of revisions that the next read of history may return.
-    int chunk = HistoryReader.FIRST_CHUNK;
+    /// Whether its last read of history had many events for it.
+    boolean busy;
 
     HubWatcher(long id, HubWatchStream stream, WatcherSpec request, long next) {
         this.id = id;

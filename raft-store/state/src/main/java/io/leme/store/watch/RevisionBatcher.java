@@ -10,8 +10,8 @@ public final class RevisionBatcher {
 
     private final EventEncoder encoder;
     private final boolean withPrevious;
-    private final List<Piece> pieces = new ArrayList<>();
-    private List<EventField> open = new ArrayList<>();
+    private final List<Piece> pieces = new ArrayList<>(1);
+    private final List<EventField> open = new ArrayList<>(1);
     private long openBytes;
     private long openFirst;
     private long openLast;
@@ -49,7 +49,7 @@ public final class RevisionBatcher {
             return;
         }
         pieces.add(new Piece(openFirst, openLast, new EventBatch(open)));
-        open = new ArrayList<>();
+        open.clear();
         openBytes = 0;
     }
 }

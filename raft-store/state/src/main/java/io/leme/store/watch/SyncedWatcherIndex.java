@@ -16,6 +16,7 @@ final class SyncedWatcherIndex {
 
     void add(HubWatcher watcher) {
         groupOf(watcher.selection).join(watcher);
+        watcher.stream.highestNext = Math.max(watcher.stream.highestNext, watcher.next);
     }
 
     /// Does nothing for an unsynced watcher.
@@ -93,11 +94,6 @@ final class SyncedWatcherIndex {
         } else {
             byRange.remove(range);
         }
-    }
-
-    /// True without synced watchers.
-    boolean isEmpty() {
-        return byKey.isEmpty() && byRange.size() == 0;
     }
 
     /// Removes all watchers.

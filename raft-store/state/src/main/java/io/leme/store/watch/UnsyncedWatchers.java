@@ -1,123 +1,86 @@
 package io.leme.store.watch;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Set;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.SequencedSet;
 
-/// Unsynced watchers by selection, sorted by the revision that they need next.
+/// Chooses the unsynced watchers of the next read of history. Connections take turns, and so do the
+/// streams of a connection and the watchers of a stream.
 ///
-/// Each selection has at most one read of history at a time, whose result is for all watchers
-/// within the revisions that it covers: a thousand watchers that fall behind together cost one
-/// read, not a thousand, and stay together after it.
+/// The others join a turn where that costs it little: if they need nothing older, if they are no
+/// more than its own, and unless they have many events and the turn's watcher has few. So thousands
+/// of clients that reconnect after a restart share a few reads.
 ///
-/// Belongs to the hub's thread. The `next` of a watcher does not change while it is in here.
+/// Belongs to the hub's thread.
 final class UnsyncedWatchers {
-    /// The most revisions in one read at which a message has to begin for another watcher.
-    private static final int MOST_STARTS = 16;
+    private static final int MAX_WATCHERS_PER_READ = 1 << 16;
 
-    private final Map<EventSelection, Queue> queues = new HashMap<>();
+    /// So many watchers of each connection may join any turn.
+    private static final int FEW_WATCHERS = 16;
 
-    private static final class Queue {
-        private final NavigableMap<Long, Set<HubWatcher>> byNext = new TreeMap<>();
-        private boolean reading;
+    private final SequencedSet<WatchConnection> connections = new LinkedHashSet<>();
 
-        private boolean isUnused() {
-            return byNext.isEmpty() && !reading;
-        }
+    /// Gives turns to a stream until it no longer [HubWatchStream#takesHistory].
+    void add(HubWatchStream stream) {
+        stream.connection.catchingUp.add(stream);
+        connections.add(stream.connection);
     }
 
-    void add(HubWatcher watcher) {
-        Queue queue = queues.computeIfAbsent(watcher.selection, _ -> new Queue());
-        queue.byNext.computeIfAbsent(watcher.next, _ -> new HashSet<>(2)).add(watcher);
-    }
-
-    /// Returns false when the watcher was not in here.
-    boolean remove(HubWatcher watcher) {
-        Queue queue = queues.get(watcher.selection);
-        Set<HubWatcher> sameNext = queue == null ? null : queue.byNext.get(watcher.next);
-        if (queue == null || sameNext == null || !sameNext.remove(watcher)) {
-            return false;
-        }
-        if (sameNext.isEmpty()) {
-            queue.byNext.remove(watcher.next);
-        }
-        if (queue.isUnused()) {
-            queues.remove(watcher.selection);
-        }
-        return true;
-    }
-
-    boolean isReading(EventSelection selection) {
-        Queue queue = queues.get(selection);
-        return queue != null && queue.reading;
-    }
-
-    /// Removes the watcher that is furthest behind among those whose streams take history, and
-    /// marks its selection as being read. Returns null when there is none, or a read is running.
-    @Nullable HubWatcher startRead(EventSelection selection) {
-        Queue queue = queues.get(selection);
-        if (queue == null || queue.reading) {
-            return null;
-        }
-        for (Set<HubWatcher> sameNext : queue.byNext.values()) {
-            for (HubWatcher watcher : sameNext) {
-                if (watcher.stream.takesHistory()) {
-                    queue.reading = true;
-                    remove(watcher);
-                    return watcher;
-                }
+    /// Returns no watchers if no stream takes history.
+    List<HubWatcher> nextTurn() {
+        for (Iterator<WatchConnection> all = connections.iterator(); all.hasNext(); ) {
+            SequencedSet<HubWatchStream> streams = all.next().catchingUp;
+            streams.removeIf(stream -> !stream.takesHistory());
+            if (streams.isEmpty()) {
+                all.remove();
             }
         }
-        return null;
-    }
-
-    void endRead(EventSelection selection) {
-        Queue queue = queues.get(selection);
-        if (queue != null) {
-            queue.reading = false;
-            if (queue.isUnused()) {
-                queues.remove(selection);
-            }
-        }
-    }
-
-    /// The next revisions above `from` that watchers need.
-    List<Long> startsAbove(long from, EventSelection selection) {
-        return byNext(selection).tailMap(from, false).keySet().stream().limit(MOST_STARTS).toList();
-    }
-
-    /// Watchers that can continue with the result of a read from revision `from` on.
-    List<HubWatcher> continuableWith(
-            EventSelection selection, long from, HistoryReader.Result.Chunk chunk) {
         List<HubWatcher> watchers = new ArrayList<>();
-        if (from <= chunk.scannedTo()) {
-            byNext(selection)
-                    .subMap(from, true, chunk.scannedTo(), true)
-                    .forEach((next, sameNext) -> {
-                        if (chunk.beginsAt(next)) {
-                            watchers.addAll(sameNext);
-                        }
-                    });
+        if (connections.isEmpty()) {
+            return watchers;
         }
+
+        WatchConnection connection = connections.removeFirst();
+        HubWatchStream stream = connection.catchingUp.getFirst();
+        HubWatcher first = stream.unsynced.getFirst();
+        // Starting at the oldest revision gathers all watchers in one pass. Every second turn does
+        // not, so that a steady supply of old watchers cannot hold up the first one.
+        stream.gathers = !stream.gathers;
+        collect(
+                connection,
+                MAX_WATCHERS_PER_READ,
+                stream.gathers ? 0 : first.next,
+                first.busy,
+                watchers);
+        long from = watchers.stream().mapToLong(watcher -> watcher.next).min().orElseThrow();
+        int share = Math.max(FEW_WATCHERS, watchers.size());
+        for (WatchConnection other : connections) {
+            collect(other, share, from, first.busy, watchers);
+        }
+        connection.catchingUp.addLast(stream);
+        connections.addLast(connection);
         return watchers;
     }
 
-    /// Watchers that need events from before `revision`.
-    List<HubWatcher> needingBefore(long revision, EventSelection selection) {
-        return byNext(selection).headMap(revision, false).values().stream()
-                .flatMap(Collection::stream)
-                .toList();
-    }
-
-    private NavigableMap<Long, Set<HubWatcher>> byNext(EventSelection selection) {
-        Queue queue = queues.get(selection);
-        return queue == null ? new TreeMap<>() : queue.byNext;
+    /// Adds those of the first `count` watchers of a connection that need nothing before `from`.
+    private static void collect(
+            WatchConnection connection,
+            int count,
+            long from,
+            boolean withBusy,
+            List<HubWatcher> target) {
+        int left = Math.min(count, MAX_WATCHERS_PER_READ - target.size());
+        for (HubWatchStream stream : connection.catchingUp) {
+            for (HubWatcher watcher : stream.unsynced) {
+                if (left-- == 0) {
+                    return;
+                }
+                if (watcher.next >= from && (withBusy || !watcher.busy)) {
+                    target.add(watcher);
+                }
+            }
+        }
     }
 }

@@ -15,8 +15,10 @@ import io.leme.store.watch.WatchMessage.Created;
 import io.leme.store.watch.WatchMessage.Progress;
 import io.leme.store.watch.WatchMessage.Refused;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -39,6 +41,10 @@ public final class WatchHub implements AutoCloseable {
 
     private static final int FEW_RECEIVERS = 8;
 
+    /// A round ends after the revision with which events have matched so many groups. Thousands of
+    /// overlapping ranges then fill their clients' queues, and not the heap.
+    private static final int MAX_MATCHES_PER_ROUND = 50_000;
+
     private final ReadViewSource views;
     private final EventEncoder encoder;
     private final HubEventLoop eventLoop;
@@ -51,6 +57,9 @@ public final class WatchHub implements AutoCloseable {
     private final WatcherMemory memory = new WatcherMemory(StoreBudget.ofHeap().watcherBytes());
     private final QueuedEvents queued = new QueuedEvents(StoreBudget.ofHeap().watchQueueBytes());
 
+    /// Its own monitor guards it.
+    private final Map<Object, WatchConnection> connections = new HashMap<>();
+
     /// The open streams whose sinks are not [WatchSink#isQuick].
     private final AtomicInteger slowStreams = new AtomicInteger();
 
@@ -61,6 +70,7 @@ public final class WatchHub implements AutoCloseable {
     private volatile int readers;
 
     private int readersInRound;
+    private int matchesInRound;
 
     /// The last revision that all synced watchers have received.
     private long delivered;
@@ -83,11 +93,7 @@ public final class WatchHub implements AutoCloseable {
         this.fragmenter = new EventFragmenter(maxRequestBytes);
         this.history =
                 new HistoryDelivery(
-                        new HistoryReader(views, encoder),
-                        history,
-                        this::run,
-                        fragmenter,
-                        new HistoryListener());
+                        views, encoder, history, this::run, fragmenter, new HistoryListener());
         this.eventLoop = new HubEventLoop(this::deliver, this::resync, this::flush, failure);
     }
 
@@ -100,7 +106,14 @@ public final class WatchHub implements AutoCloseable {
     public HubWatchStream open(WatchSink sink) {
         counters.streams.incrementAndGet();
         slowStreams.addAndGet(sink.isQuick() ? 0 : 1);
-        return new HubWatchStream(this, history, sink, queued);
+        synchronized (connections) {
+            WatchConnection connection =
+                    connections.computeIfAbsent(
+                            sink.connection(),
+                            id -> new WatchConnection(id, queued.share(), this::run));
+            connection.streams++;
+            return new HubWatchStream(this, history, sink, connection);
+        }
     }
 
     /// Passes on applied revisions, in order. Never blocks.
@@ -137,17 +150,13 @@ public final class WatchHub implements AutoCloseable {
                 stream.watchers.forEach(watcher -> listener.compacted(watcher, revision));
             }
             delivered = revision;
+            history.forgetIndex();
         });
-    }
-
-    /// Whether a watcher has asked for previous values.
-    public boolean needsPreviousValues() {
-        return counters.withPrevious.get() > 0;
     }
 
     /// Whether a watcher of `key` may have asked for previous values. Never blocks.
     public boolean needsPreviousValue(Bytes key) {
-        return needsPreviousValues() && counters.previousValues.mayContain(key);
+        return counters.withPrevious.get() > 0 && counters.previousValues.mayContain(key);
     }
 
     /// The number of watchers that got events in the last round, without those that do not read.
@@ -165,9 +174,11 @@ public final class WatchHub implements AutoCloseable {
     }
 
     /// The number of times that clients have read while events waited for them; empty unless most
-    /// watchers, and at least 100, have such a backlog. Group commit delays writes by it.
+    /// watchers, and at least 100, have such a backlog. Group commit delays writes by it. That
+    /// helps only against the events of these writes, so it is also empty while they reach few
+    /// watchers.
     public OptionalLong backlogReads() {
-        return counters.backlogReads();
+        return receivers <= FEW_RECEIVERS ? OptionalLong.empty() : counters.backlogReads();
     }
 
     WatchCounters counters() {
@@ -227,7 +238,7 @@ public final class WatchHub implements AutoCloseable {
         if (request.startRevision() < 0) {
             return StoreError.COMPACTED.text();
         }
-        return memory.tryAdd(request.selection().range())
+        return memory.tryAdd(stream.connection, request.selection().range())
                 ? null
                 : StoreError.TOO_MANY_WATCHERS.text();
     }
@@ -256,18 +267,40 @@ public final class WatchHub implements AutoCloseable {
     }
 
     void closed(HubWatchStream stream) {
-        stream.watchers.forEach(this::drop);
-        stream.watchers.forEach(memory::remove);
+        List<HubWatcher> watchers = new ArrayList<>(stream.watchers.size());
+        stream.watchers.forEach(watchers::add);
+        release(watchers, stream.connection);
         stream.watchers.clear();
         watching.remove(stream);
         counters.streams.decrementAndGet();
         slowStreams.addAndGet(stream.isQuick ? 0 : -1);
     }
 
+    /// Removes the watchers of a closed stream, and then the stream from its connection.
+    private void release(List<HubWatcher> watchers, WatchConnection connection) {
+        for (int i = 0; i < HubEventLoop.WATCHERS_PER_TASK && !watchers.isEmpty(); i++) {
+            HubWatcher watcher = watchers.removeLast();
+            drop(watcher);
+            memory.remove(watcher);
+        }
+        if (!watchers.isEmpty()) {
+            connection.execute(() -> release(watchers, connection));
+            return;
+        }
+        synchronized (connections) {
+            if (--connection.streams == 0) {
+                connections.remove(connection.id);
+            }
+        }
+    }
+
     /// Answers a progress request, if all watchers of the stream are up to date.
     void progress(HubWatchStream stream) {
         skipUnwatchedRevisions(counters.watchers.get());
-        boolean allSynced = stream.watchers.allMatch(this::needsNothing);
+        boolean allSynced =
+                stream.unsynced.isEmpty()
+                        && (stream.highestNext <= delivered + 1
+                                || stream.watchers.allMatch(this::needsNothing));
         if (allSynced && !stream.watchers.isEmpty()) {
             stream.sendQueue.add(new Progress(WatchMessage.NO_WATCHER, delivered));
         }
@@ -312,26 +345,30 @@ public final class WatchHub implements AutoCloseable {
     /// Delivers all queued revisions in one round: events are matched once, and grouped by the
     /// watchers that receive the same ones.
     private void deliver(List<RevisionEvents> revisions) {
-        if (synced.isEmpty()) {
-            delivered = Math.max(delivered, revisions.getLast().revision());
-            return;
-        }
-
         List<WatcherGroup> touched = new ArrayList<>();
         for (RevisionEvents revision : revisions) {
+            if (matchesInRound >= MAX_MATCHES_PER_ROUND) {
+                endRound(touched);
+                flush();
+            }
             if (revision.revision() > delivered) {
-                match(
-                        needsPreviousValues() ? withPreviousValues(revision, views) : revision,
-                        touched);
+                match(revision, touched);
+                history.delivered(revision);
                 delivered = revision.revision();
             }
         }
+        endRound(touched);
+    }
+
+    private void endRound(List<WatcherGroup> touched) {
         int sent = 0;
         readersInRound = 0;
         for (WatcherGroup group : touched) {
             sent += send(group);
             group.endRound();
         }
+        touched.clear();
+        matchesInRound = 0;
         receivers = sent;
         readers = readersInRound;
     }
@@ -343,7 +380,8 @@ public final class WatchHub implements AutoCloseable {
             synced.visit(
                     kv.key(),
                     group -> {
-                        if (group.add(revision.revision(), shared)) {
+                        matchesInRound++;
+                        if (group.add(revision, shared)) {
                             touched.add(group);
                         }
                     });
@@ -351,24 +389,30 @@ public final class WatchHub implements AutoCloseable {
     }
 
     /// Returns the number of its watchers.
+    ///
+    /// Apply reads large previous values only for keys whose watchers want them, and a new watcher
+    /// may get revisions from just before it came. It takes those from history.
     private int send(WatcherGroup group) {
         int watchers = 0;
         long first = group.firstRevision();
         List<RevisionBatcher.Piece> shared = group.piecesFrom(first, encoder);
-        List<HubWatcher> full = new ArrayList<>();
+        List<HubWatcher> behind = new ArrayList<>();
         for (HubWatcher watcher = group.first; watcher != null; watcher = watcher.after) {
             if (++watchers == FEW_RECEIVERS) {
                 shared.forEach(piece -> piece.events().join());
             }
             List<RevisionBatcher.Piece> pieces =
                     watcher.next <= first ? shared : group.piecesFrom(watcher.next, encoder);
-            if (!send(watcher, pieces)) {
-                full.add(watcher);
+            if (group.lacksPrevious && !pieces.isEmpty()) {
+                watcher.next = pieces.getFirst().first();
+                behind.add(watcher);
+            } else if (!send(watcher, pieces)) {
+                behind.add(watcher);
             } else if (watcher.stream.sendQueue.isEmpty()) {
                 readersInRound++;
             }
         }
-        for (HubWatcher watcher : full) {
+        for (HubWatcher watcher : behind) {
             synced.remove(watcher);
             unsync(watcher, watcher.next);
         }
@@ -379,32 +423,17 @@ public final class WatchHub implements AutoCloseable {
     /// was not queued.
     private boolean send(HubWatcher watcher, List<RevisionBatcher.Piece> pieces) {
         for (RevisionBatcher.Piece piece : pieces) {
-            if (!offer(watcher, piece)) {
-                watcher.next = piece.first();
+            if (!fragmenter.offer(watcher, piece, piece.last())) {
                 return false;
             }
-            watcher.idle = false;
         }
-        return true;
-    }
-
-    private boolean offer(HubWatcher watcher, RevisionBatcher.Piece piece) {
-        WatchSendQueue sendQueue = watcher.stream.sendQueue;
-        EventBatch events = piece.events();
-        if (fragmenter.isWhole(watcher, events)) {
-            return sendQueue.offer(EventFragmenter.whole(watcher, events, piece.last()));
-        }
-        List<WatchMessage.Events> messages = fragmenter.messages(watcher, events, piece.last());
-        if (!sendQueue.offer(messages.getFirst())) {
-            return false;
-        }
-        messages.stream().skip(1).forEach(sendQueue::add);
         return true;
     }
 
     /// Continues at the current revision of the store. Revisions before it may not have been
     /// delivered, so watchers that lack some get them from history.
     private void resync() {
+        history.forgetIndex();
         List<HubWatcher> all = new ArrayList<>();
         synced.drainTo(all);
         long before = delivered;
@@ -424,7 +453,8 @@ public final class WatchHub implements AutoCloseable {
     private void unsync(HubWatcher watcher, long from) {
         watcher.next = from;
         counters.unsynced.incrementAndGet();
-        history.add(watcher);
+        watcher.stream.unsynced.add(watcher);
+        history.serve(watcher.stream);
     }
 
     /// Watchers that were ended by a compaction get no more events.
@@ -448,22 +478,7 @@ public final class WatchHub implements AutoCloseable {
             synced.remove(watcher);
         } else {
             counters.unsynced.decrementAndGet();
-            history.remove(watcher);
-        }
-    }
-
-    /// Reads the events again if they lack previous values. Large ones are read only while a
-    /// watcher wants them, and the first such watcher may get revisions from just before it came.
-    /// As in etcd, they go without those that are compacted by now.
-    private static RevisionEvents withPreviousValues(RevisionEvents events, ReadViewSource views) {
-        if (!events.lacksPrevious()) {
-            return events;
-        }
-        long revision = events.revision();
-        try (ReadView view = views.open()) {
-            return revision <= view.compactRevision() || revision > view.revision()
-                    ? events
-                    : view.history(_ -> true, revision, revision, 1, true).revisions().getFirst();
+            watcher.stream.unsynced.remove(watcher);
         }
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Queues messages for a client that is not ready to receive them. Events are accepted up to a
 /// limit. Responses to requests of the client are always accepted, because no further requests are
 /// read from a client whose queue is half full. Bytes that several watchers of the stream share are
-/// counted once. While the queues of all streams together are full, only an empty one takes events.
+/// counted once. While a connection has used up its [QueuedEvents], only empty queues take events.
 final class WatchSendQueue {
     static final long MOST_BYTES = 16L << 20;
     private static final int MESSAGE_OVERHEAD = 96;
@@ -22,6 +22,7 @@ final class WatchSendQueue {
     private long bytes;
     private int owedRequests;
     private boolean sentSinceFlush;
+    private boolean ended;
 
     private record Waiting(WatchMessage message, long charge) {}
 
@@ -38,22 +39,16 @@ final class WatchSendQueue {
         this.level = level;
     }
 
-    /// Returns false, without queueing the message, when the queue is full.
-    boolean offer(WatchMessage.Events message) {
-        if (waiting.isEmpty() && sink.isReady()) {
-            send(message);
-            return true;
-        }
-        if (bytes >= MOST_BYTES || lacksSharedMemory()) {
-            return false;
-        }
-
-        add(message);
-        return true;
+    /// Returns false when the queue is full.
+    boolean takesEvents() {
+        return bytes < MOST_BYTES && !lacksSharedMemory();
     }
 
     /// Sends or queues the message, even when the queue is full.
     void add(WatchMessage message) {
+        if (ended) {
+            return;
+        }
         if (waiting.isEmpty() && sink.isReady()) {
             send(message);
             return;
@@ -82,8 +77,9 @@ final class WatchSendQueue {
         askForRequests();
     }
 
-    /// Drops the messages of a stream that has ended.
+    /// Drops the messages of a stream that has ended, and all later ones.
     void clear() {
+        ended = true;
         while (!waiting.isEmpty()) {
             var _ = remove();
         }

@@ -18,6 +18,11 @@ public interface WatchSink {
         return false;
     }
 
+    /// Returns a value that is equal for the streams of one connection.
+    default Object connection() {
+        return this;
+    }
+
     /// Allows the client one more request.
     void requestMore();
 }

@@ -1,5 +1,6 @@
 package io.leme.store.watch;
 
+import io.leme.store.mvcc.revision.RevisionEvents;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +16,9 @@ final class WatcherGroup {
 
     /// The head of the list of watchers, which are in the order of their arrival.
     @Nullable HubWatcher first;
+
+    /// Whether an event of the round lacks the previous value that the selection asks for.
+    boolean lacksPrevious;
 
     private @Nullable HubWatcher last;
     private List<Selected> round = List.of();
@@ -65,14 +69,16 @@ final class WatcherGroup {
     }
 
     /// Returns true for the first event of the round.
-    boolean add(long revision, EncodedEvent event) {
+    boolean add(RevisionEvents revision, EncodedEvent event) {
         if (!selection.accepts(event.event())) {
             return false;
         }
         if (round.isEmpty()) {
             round = new ArrayList<>();
         }
-        round.add(new Selected(revision, event));
+        lacksPrevious |=
+                selection.withPrevious() && EncodedEvent.lacksPrevious(event.event(), revision);
+        round.add(new Selected(revision.revision(), event));
         return round.size() == 1;
     }
 
@@ -92,6 +98,7 @@ final class WatcherGroup {
     }
 
     void endRound() {
+        lacksPrevious = false;
         round = List.of();
     }
 }

@@ -4,7 +4,8 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.base.Usage;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Counts the heap that the watchers of all streams take, up to a limit.
+/// Counts the heap that the watchers of all streams take, up to a limit. A connection gets at most
+/// seven eighths of what the others leave, so that one that leaks watchers does not shut them out.
 ///
 /// Threads: changed by the hub's thread, read by any.
 final class WatcherMemory {
@@ -20,17 +21,21 @@ final class WatcherMemory {
     }
 
     /// Returns false if a watcher of `range` does not fit.
-    boolean tryAdd(KeyInterval range) {
-        if (usedBytes.get() + bytes(range) > limitBytes) {
+    boolean tryAdd(WatchConnection connection, KeyInterval range) {
+        long leftByOthers = limitBytes - usedBytes.get() + connection.watcherBytes;
+        if (connection.watcherBytes + bytes(range) > leftByOthers / 8 * 7) {
             refusals.incrementAndGet();
             return false;
         }
         usedBytes.addAndGet(bytes(range));
+        connection.watcherBytes += bytes(range);
         return true;
     }
 
     void remove(HubWatcher watcher) {
-        usedBytes.addAndGet(-bytes(watcher.selection.range()));
+        long bytes = bytes(watcher.selection.range());
+        usedBytes.addAndGet(-bytes);
+        watcher.stream.connection.watcherBytes -= bytes;
     }
 
     Usage usage() {

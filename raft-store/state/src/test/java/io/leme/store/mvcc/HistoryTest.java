@@ -82,6 +82,23 @@ final class HistoryTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void manyEventsThatDoNotMatchEndACall(BackendKind kind) {
+        List<TxnOperation> puts = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            puts.add(StateUnderTest.put("key " + i, "x"));
+        }
+        try (var state = new StateUnderTest(root, kind.factory())) {
+            for (int i = 0; i < 8; i++) {
+                state.apply(new Transaction(List.of(), puts, List.of()));
+            }
+            try (ReadView view = state.applier().open()) {
+                assertThat(view.history(_ -> false, 2, 9, 1, false).scannedTo()).isEqualTo(7);
+            }
+        }
+    }
+
     /// Two revisions of 20 events each.
     private static ReadView wideRevisions(StateUnderTest state) {
         List<TxnOperation> puts = new ArrayList<>();

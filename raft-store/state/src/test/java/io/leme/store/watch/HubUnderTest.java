@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,13 +23,20 @@ final class HubUnderTest implements AutoCloseable {
     final WatchHub hub =
             new WatchHub(store, new TextEvents(), this::look, MAX_REQUEST_BYTES, failure::set);
 
+    private final Executor reads;
+
     HubUnderTest() {
+        this(Runnable::run);
+    }
+
+    HubUnderTest(Executor reads) {
+        this.reads = reads;
         hub.start();
     }
 
     private void look(Runnable intoHistory) {
         looks.incrementAndGet();
-        intoHistory.run();
+        reads.execute(intoHistory);
     }
 
     void commit(ScriptedStore.Change... changes) {

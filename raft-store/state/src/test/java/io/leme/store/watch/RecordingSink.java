@@ -9,6 +9,7 @@ final class RecordingSink implements WatchSink {
     private final List<WatchMessage> received = new ArrayList<>();
     private volatile boolean ready = true;
     private int asked;
+    private Object connection = this;
 
     RecordingSink() {
         this(false);
@@ -16,6 +17,16 @@ final class RecordingSink implements WatchSink {
 
     RecordingSink(boolean quick) {
         this.quick = quick;
+    }
+
+    RecordingSink(String connection) {
+        this(false);
+        this.connection = connection;
+    }
+
+    @Override
+    public Object connection() {
+        return connection;
     }
 
     @Override

@@ -19,14 +19,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /// A store of which only revisions and history are real: what a watch hub looks at.
 final class ScriptedStore implements ReadViewSource {
+    private static final int MAX_SKIPPED_ROWS = 512;
+
+    /// Counts the events that reads of history have visited.
+    final AtomicInteger rows = new AtomicInteger();
+
     private final Map<Bytes, VersionedKeyValue> current = new HashMap<>();
     private List<RevisionEvents> history = List.of();
     private long revision = 1;
     private long compacted = -1;
+    private Runnable afterOpen = () -> {};
 
     /// One change of one revision; deletes the key when there is no value.
     record Change(String key, Optional<String> value) {}
@@ -75,10 +82,18 @@ final class ScriptedStore implements ReadViewSource {
 
     @Override
     public synchronized ReadView open() {
-        return new Instant(history, revision, compacted);
+        var view = new Instant(history, revision, compacted, rows);
+        afterOpen.run();
+        afterOpen = () -> {};
+        return view;
     }
 
-    private record Instant(List<RevisionEvents> all, long revision, long compactRevision)
+    synchronized void afterNextOpen(Runnable action) {
+        afterOpen = action;
+    }
+
+    private record Instant(
+            List<RevisionEvents> all, long revision, long compactRevision, AtomicInteger visited)
             implements ReadView {
         @Override
         public long appliedIndex() {
@@ -92,18 +107,22 @@ final class ScriptedStore implements ReadViewSource {
                 throw new StoreErrorException(StoreError.COMPACTED);
             }
             List<RevisionEvents> found = new ArrayList<>();
+            int skipped = 0;
             for (RevisionEvents committed : all) {
+                if (committed.revision() < from || committed.revision() > to) {
+                    continue;
+                }
                 List<Event> events =
                         committed.events().stream()
                                 .filter(event -> keys.test(event.kv().key()))
                                 .toList();
-                if (committed.revision() >= from
-                        && committed.revision() <= to
-                        && !events.isEmpty()) {
+                visited.addAndGet(committed.events().size());
+                skipped += committed.events().size() - events.size();
+                if (!events.isEmpty()) {
                     found.add(new RevisionEvents(committed.revision(), events));
-                    if (found.size() == maxRevisions) {
-                        return new History(found, committed.revision());
-                    }
+                }
+                if (found.size() == maxRevisions || skipped >= MAX_SKIPPED_ROWS) {
+                    return new History(found, committed.revision());
                 }
             }
             return new History(found, to);

@@ -57,7 +57,7 @@ final class WatchHubInterleavingTest {
                         UnsyncedWatchers.class,
                         WatcherGroup.class,
                         WatchSendQueue.class,
-                        HistoryReader.class,
+                        HistoryRead.class,
                         EventFragmenter.class)
                 .stop(Watched::stop)
                 .check(Watched::check);

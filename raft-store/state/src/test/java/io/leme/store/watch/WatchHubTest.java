@@ -291,7 +291,7 @@ class WatchHubTest {
     @Test
     void watchersBeyondTheBudgetAreRefusedUntilOthersEnd() {
         try (HubUnderTest under = new HubUnderTest()) {
-            Bytes key = Bytes.wrap(new byte[(int) (under.hub.memory().limit() / 11)]);
+            Bytes key = Bytes.wrap(new byte[(int) (under.hub.memory().limit() / 12)]);
             var selection = new EventSelection(KeyInterval.single(key), false, false, false);
             var large = new WatcherSpec(0, selection, 0, false, false);
             RecordingSink client = new RecordingSink();
@@ -336,7 +336,7 @@ class WatchHubTest {
         try (HubUnderTest under = new HubUnderTest()) {
             watchEverything(under, new RecordingSink());
             under.commit(new Change("a", Optional.of("1")));
-            assertThat(under.hub.needsPreviousValues()).isFalse();
+            assertThat(under.hub.needsPreviousValue(Bytes.utf8("a"))).isFalse();
             Event whole =
                     under.store
                             .commit(List.of(new Change("a", Optional.of("2"))))
@@ -351,13 +351,13 @@ class WatchHubTest {
             under.hub.changed(List.of(new RevisionEvents(3, List.of(lacking), true)));
             under.rest();
 
-            assertThat(under.hub.needsPreviousValues()).isTrue();
+            assertThat(under.hub.needsPreviousValue(Bytes.utf8("a"))).isTrue();
             var events = (WatchMessage.Events) client.take().getLast();
             assertThat(TextEvents.read(TextEvents.encoded(events.batch())))
                     .isEqualTo("PUT a=2 (was 1) @3");
             stream.cancel(1);
             under.rest();
-            assertThat(under.hub.needsPreviousValues()).isFalse();
+            assertThat(under.hub.needsPreviousValue(Bytes.utf8("a"))).isFalse();
         }
     }
 

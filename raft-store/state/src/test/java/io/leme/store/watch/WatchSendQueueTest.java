@@ -34,13 +34,30 @@ class WatchSendQueueTest {
     void onlyAnEmptyQueueTakesEventsUntilMemoryReturns() {
         first.add(events(2000));
 
-        assertThat(second.offer(events(10))).isTrue();
-        assertThat(second.offer(events(10))).isFalse();
+        assertThat(second.takesEvents()).isTrue();
+        second.add(events(10));
+        assertThat(second.takesEvents()).isFalse();
         first.clear();
-        assertThat(second.offer(events(2000))).isTrue();
+        assertThat(second.takesEvents()).isTrue();
+        second.add(events(2000));
         client.setReady(true);
         second.drain();
         assertThat(all.isFull()).isFalse();
+    }
+
+    @Test
+    void aConnectionLeavesAsMuchAsItHolds() {
+        var greedy = new WatchSendQueue(client, all.share(), _ -> {}, _ -> {});
+        var other = new WatchSendQueue(client, all.share(), _ -> {}, _ -> {});
+        greedy.add(events(1000));
+        other.add(events(400));
+        assertThat(greedy.takesEvents()).isFalse();
+        assertThat(other.takesEvents()).isTrue();
+
+        other.add(events(100));
+        assertThat(other.takesEvents()).isFalse();
+        greedy.clear();
+        assertThat(other.takesEvents()).isTrue();
     }
 
     private static WatchMessage.Events events(int bytes) {

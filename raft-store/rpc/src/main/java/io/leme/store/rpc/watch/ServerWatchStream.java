@@ -1,5 +1,6 @@
 package io.leme.store.rpc.watch;
 
+import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.leme.store.base.Bytes;
@@ -164,6 +165,12 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     @Override
     public boolean isQuick() {
         return writer instanceof Http2WatchWriter;
+    }
+
+    @Override
+    public Object connection() {
+        Object address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+        return address == null ? call : address;
     }
 
     @Override
