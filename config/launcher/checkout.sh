@@ -39,7 +39,7 @@ prepare() {
   case $1:${typed[0]}:${typed[1]:-} in
     all:*) train raft-store && train api-gateway && train api-gateway -nodes ;;
     bench:*:compare | bench:*:cost | bench:*:archive | bench:*:follow) train raft-store ;;
-    bench:*:gateway | bench:*:cluster | bench:*:overload | bench:*:soak | bench:*:history | bench:*:verify)
+    bench:*:gateway | bench:*:cluster | bench:*:overload | bench:*:soak | bench:*:history | bench:*:verify | bench:*:growth)
       train raft-store && train api-gateway ;;
     bench:*:workloads | bench:*:rig | bench:*:control-plane) train api-gateway -nodes ;;
     *:up:* | *:store:* | *:gateway:*) [[ "${typed[*]} " =~ -(version|h|help|help-all)\  ]] || has_cache "$1" \

@@ -68,12 +68,24 @@ megabytes() {
   printf -v "$1" %d $((bytes >> 20))
 }
 
+# add_options OPTION...: adds them to `own_options` without quotes, and for a file of options its content.
+add_options() {
+  local option file
+  for option; do
+    file=${option#@} && file=${file#-XX:VMOptionsFile=}
+    [[ $file == "$option" || ! -f $file || ! -r $file ]] || option=$(sed 's/#.*//' <"$file")
+    own_options+=" ${option//[\"\']/}"
+  done
+}
+
 # Puts the maximum heap, initial heap and young generation that the user's options ask for into
 # `own_heap`, `own_initial` and `own_young`, or 0. Reads the variables in the JVM's order.
 find_own_heap() {
-  local option ram=0 percent=0 initial_percent=0
+  local option own_options='' ram=0 percent=0 initial_percent=0
   own_heap=0 own_initial=0 own_young=0
-  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${LEME_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}; do
+  # shellcheck disable=SC2086 # options are words
+  add_options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${LEME_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}
+  for option in $own_options; do
     case $option in
       -Xmx*) megabytes own_heap "${option#-Xmx}" ;;
       -Xms*) megabytes own_initial "${option#-Xms}" ;;
@@ -103,8 +115,6 @@ size_server() {
     ((half >= heap)) || heap=$((half > memory / 3 ? half : memory / 3))
     ((memory == unknown_memory || memory / 32 <= heap)) || heap=$((memory / 32 < 16384 ? memory / 32 : 16384))
   fi
-  ((heap / 3 >= young)) || young=$((heap / 3))
-
   find_own_heap
   if ((own_heap > 0 || own_initial > heap)); then
     heap=$((own_heap > 0 ? own_heap : own_initial))
@@ -112,6 +122,7 @@ size_server() {
       || say "a heap of $heap MB does not fit beside the JVM into the $memory MB of this machine or" \
         "container: the kernel may kill the server"
   fi
+  ((heap / 3 >= young)) || young=$((heap / 3))
   # A gateway with enough memory collects less often.
   local gateway=0
   [[ $1 != *GatewayMain && $1 != *LemeMain ]] || gateway=1

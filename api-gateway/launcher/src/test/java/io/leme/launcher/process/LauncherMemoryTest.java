@@ -108,6 +108,24 @@ class LauncherMemoryTest {
         assertThat(words.contains("+UseG1GC")).isEqualTo(concurrent);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Store, LEME_JAVA_OPTS=-Xmx160m, 160, 53",
+        "Store, _JAVA_OPTIONS=-XX:MaxHeapSize=96m, 96, 32",
+        "Store, JAVA_TOOL_OPTIONS=-XX:MaxRAMPercentage=2, 163, 54",
+        "Store, JDK_JAVA_OPTIONS=@$1/options, 120, 40",
+        "Store, LEME_JAVA_OPTS=-XX:VMOptionsFile=$1/options, 120, 40",
+        "Gateway, LEME_JAVA_OPTS=-Xmx64m, 64, 21",
+        "Leme, LEME_JAVA_OPTS=-XX:MaxRAM=384m, 96, 32"
+    })
+    void theYoungGenerationIsAThirdOfASmallHeapThatTheUserSets(
+            String main, String variables, int heap, int young) throws Exception {
+        Files.writeString(root.resolve("options"), "\"-Xmx120m\"\n# -Xmx4g\n");
+
+        assertThat(sizes(main, 8192, variables))
+                .startsWith("MaxHeapSize=%dm MaxNewSize=%dm ".formatted(heap, young));
+    }
+
     @Test
     void aHeapThatDoesNotFitIsReported() throws Exception {
         assertThat(sizes("Store", 512, "LEME_JAVA_OPTS=-Xmx1g"))
