@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class PageOutput {
     private final @Nullable OutputStream target;
 
     private long nextPage;
+    private byte[] buffer = new byte[PAGE_BYTES];
 
     /// An element of a branch page.
     record Child(Bytes firstKey, long page) {}
@@ -72,7 +74,10 @@ final class PageOutput {
 
     /// @return the id of the page
     long leaf(List<Row> rows, int rowFlags) {
-        long bytes = Meta.HEADER_BYTES + rows.stream().mapToLong(PageOutput::bytesOf).sum();
+        long bytes = Meta.HEADER_BYTES;
+        for (Row row : rows) {
+            bytes += bytesOf(row);
+        }
         return write(Page.LEAF, rows.size(), bytes, page -> fillLeaf(page, rows, rowFlags));
     }
 
@@ -112,19 +117,27 @@ final class PageOutput {
         return page.duplicate().position(page.position() + count * Page.ELEMENT_BYTES);
     }
 
+    private ByteBuffer blank(int size) {
+        if (size > buffer.length) {
+            buffer = new byte[size];
+        } else {
+            Arrays.fill(buffer, 0, size, (byte) 0);
+        }
+        return ByteBuffer.wrap(buffer, 0, size).order(ByteOrder.LITTLE_ENDIAN);
+    }
+
     /// @param content fills the page after its header
     private long write(int flags, int count, long bytes, Consumer<ByteBuffer> content) {
         long id = nextPage;
         int pages = Math.toIntExact(pagesFor(bytes));
         nextPage += pages;
         if (target != null) {
-            ByteBuffer page =
-                    ByteBuffer.allocate(Math.multiplyExact(pages, PAGE_BYTES))
-                            .order(ByteOrder.LITTLE_ENDIAN);
+            int size = Math.multiplyExact(pages, PAGE_BYTES);
+            ByteBuffer page = blank(size);
             page.putLong(id).putShort((short) flags).putShort((short) count).putInt(pages - 1);
             content.accept(page);
             try {
-                target.write(page.array());
+                target.write(page.array(), 0, size);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

@@ -11,6 +11,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
@@ -23,6 +24,7 @@ import io.leme.store.offline.bolt.BoltFile;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -32,6 +34,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +82,39 @@ class EtcdExportTest {
             }
             comesBack();
         }
+    }
+
+    @Test
+    void compactedKeysAreSortedOnceAndNeighboursNeedNoLookups() throws IOException {
+        // Two passes in descending order, so that the keys of one lie between those of the other.
+        state.apply(
+                IntStream.range(0, 400)
+                        .mapToObj(i ->
+                                put("key" + (999 - i % 200 * 2 - i / 200), (i + "v").repeat(500)))
+                        .toArray(Command[]::new));
+        state.apply(new Compact(state.applier().revision()));
+        List<String> reads = new ArrayList<>();
+
+        try (ReadView view = state.applier().open()) {
+            Reader counted =
+                    new Reader() {
+                        @Override
+                        public Bytes get(Table table, Bytes key) {
+                            reads.add("get " + table);
+                            return view.rows().get(table, key);
+                        }
+
+                        @Override
+                        public Cursor cursor(Table table, Bytes from, Bytes until) {
+                            reads.add((until == null ? "all " : "part ") + table);
+                            return view.rows().cursor(table, from, until);
+                        }
+                    };
+            EtcdExport.of(counted).writeTo(OutputStream.nullOutputStream());
+        }
+
+        assertThat(reads).containsOnlyOnce("all LIVE", "all PAST").doesNotContain("get LIVE");
+        comesBack();
     }
 
     /// The numbers are the answers of etcd 3.7.

@@ -5,11 +5,13 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.leme.common.digest.Digests;
 import io.leme.store.config.Release;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
+import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SnapshotArchives.Content;
 import io.leme.store.service.maintenance.SnapshotArchives.Format;
@@ -17,19 +19,26 @@ import io.leme.wire.rpc.SnapshotResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends a copy of the state to a client as etcd does: in pieces of at most 32 KiB, then a piece of
-/// its own with the SHA-256 of all others.
+/// Sends a copy of the state to a client as etcd does: in pieces, and then a piece of its own with
+/// the SHA-256 of all others.
 final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Receiver {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
-    private static final int PIECE_BYTES = 32 * 1024;
+
+    /// etcd sends pieces of this size. Clients of the JSON gateway may expect lines no longer.
+    private static final int IN_PROCESS_PIECE_BYTES = 32 << 10;
+
+    /// Each message costs both sides a wake-up and buffers. Clients take 4 MiB by default.
+    private static final int PIECE_BYTES = 512 << 10;
+
+    /// So many bytes may wait for the client, so that reading and sending overlap.
+    private static final int AHEAD_BYTES = 2 * PIECE_BYTES;
+
     private static final Duration WAIT = Duration.ofSeconds(1);
 
     /// Ends the call of a client that has stopped reading, because other snapshots may wait for it.
@@ -46,6 +55,7 @@ final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Rece
         this.format = format;
         this.sender = new BlockingSender<>(observer);
         this.observer = observer;
+        ((ServerCallStreamObserver<SnapshotResponse>) observer).setOnReadyThreshold(AHEAD_BYTES);
     }
 
     @Override
@@ -70,11 +80,9 @@ final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Rece
     @Override
     public void receive(Content content, Runnable whileWaiting) throws IOException {
         LOG.info("sending a snapshot of {} bytes", content.sizeBytes());
-        MessageDigest digest = Digests.sha256();
         var pieces = new Pieces(content.sizeBytes(), whileWaiting);
-        content.writer().writeTo(new DigestOutputStream(pieces, digest));
-        pieces.flush();
-        pieces.send(digest.digest());
+        content.writer().writeTo(pieces);
+        pieces.finish();
         LOG.info("sent a snapshot of {} bytes", content.sizeBytes());
     }
 
@@ -101,7 +109,9 @@ final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Rece
     /// Splits the bytes that are written into messages.
     private final class Pieces extends OutputStream {
         private final Runnable whileWaiting;
-        private byte[] piece = new byte[PIECE_BYTES];
+        private final MessageDigest digest = Digests.sha256();
+        private final boolean inProcess = LoopbackServer.isCurrentCallInProcess();
+        private final byte[] piece = new byte[inProcess ? IN_PROCESS_PIECE_BYTES : PIECE_BYTES];
         private int filled;
         private long remaining;
 
@@ -119,14 +129,19 @@ final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Rece
         public void write(byte[] source, int offset, int count) throws IOException {
             int done = 0;
             while (done < count) {
-                int part = Math.min(count - done, PIECE_BYTES - filled);
+                int part = Math.min(count - done, piece.length - filled);
                 System.arraycopy(source, offset + done, piece, filled, part);
                 filled += part;
                 done += part;
-                if (filled == PIECE_BYTES) {
+                if (filled == piece.length) {
                     flush();
                 }
             }
+        }
+
+        void finish() throws IOException {
+            flush();
+            send(ByteString.copyFrom(digest.digest()));
         }
 
         @Override
@@ -134,18 +149,22 @@ final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Rece
             if (filled == 0) {
                 return;
             }
-            byte[] full = filled == PIECE_BYTES ? piece : Arrays.copyOf(piece, filled);
+            digest.update(piece, 0, filled);
             remaining -= filled;
-            piece = new byte[PIECE_BYTES];
+            // The port copies a message at once, but a client in this process gets the message
+            // itself.
+            send(
+                    inProcess
+                            ? ByteString.copyFrom(piece, 0, filled)
+                            : UnsafeByteOperations.unsafeWrap(piece, 0, filled));
             filled = 0;
-            send(full);
         }
 
-        void send(byte[] blob) throws ClientGoneException {
-            ByteString bytes = UnsafeByteOperations.unsafeWrap(blob);
+        private void send(ByteString bytes) throws ClientGoneException {
             try {
                 awaitClient();
-                sender.send(
+                requireConnected();
+                observer.onNext(
                         SnapshotResponse.newBuilder()
                                 .setBlob(bytes)
                                 .setRemainingBytes(remaining)

@@ -4,7 +4,6 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.CountingOutput;
-import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.StoredVersion;
 import java.util.function.Supplier;
 
@@ -20,21 +19,17 @@ public record KeyBucketRow(Bytes key, int valueBytes, Supplier<Bytes> value) {
                 version.mod(),
                 version.sub(),
                 messageBytes(key, version),
-                () -> version.toKeyValue(key));
+                () -> message(key, version));
     }
 
     /// @param valueBytes the [#messageBytes] of the version
-    static KeyBucketRow put(
-            long revision, long sub, int valueBytes, Supplier<VersionedKeyValue> version) {
-        return new KeyBucketRow(
-                key(revision, sub, false), valueBytes, () -> message(version.get(), valueBytes));
+    static KeyBucketRow put(long revision, long sub, int valueBytes, Supplier<Bytes> message) {
+        return new KeyBucketRow(key(revision, sub, false), valueBytes, message);
     }
 
     static KeyBucketRow deletion(long revision, long sub, Bytes key) {
-        var kv = new VersionedKeyValue(key, Bytes.EMPTY, 0, 0, 0, 0);
-        int valueBytes = messageBytes(kv);
-        return new KeyBucketRow(
-                key(revision, sub, true), valueBytes, () -> message(kv, valueBytes));
+        Bytes message = message(key, new StoredVersion(0, 0, 0, 0, 0, Bytes.EMPTY));
+        return new KeyBucketRow(key(revision, sub, true), message.length(), () -> message);
     }
 
     /// A revision as etcd stores it, also in other buckets.
@@ -44,15 +39,19 @@ public record KeyBucketRow(Bytes key, int valueBytes, Supplier<Bytes> value) {
 
     /// Does not read a separate value.
     static int messageBytes(Bytes key, StoredVersion version) {
-        int length = version.valueBytes();
-        int valueField = length == 0 ? 0 : 1 + CountingOutput.varintSize(length) + length;
-        return messageBytes(version.withValue(Bytes.EMPTY).toKeyValue(key)) + valueField;
+        return fieldBytes(key.length())
+                + key.length()
+                + fieldBytes(version.create())
+                + fieldBytes(version.mod())
+                + fieldBytes(version.version())
+                + fieldBytes(version.valueBytes())
+                + version.valueBytes()
+                + fieldBytes(version.lease());
     }
 
-    private static int messageBytes(VersionedKeyValue kv) {
-        var size = new CountingOutput();
-        write(kv, size);
-        return Math.toIntExact(size.count());
+    /// The size of a tag with a number or a length, which is left out if it is zero.
+    private static int fieldBytes(long number) {
+        return number == 0 ? 0 : 1 + CountingOutput.varintSize(number);
     }
 
     private static Bytes key(long revision, long sub, boolean deletion) {
@@ -66,19 +65,15 @@ public record KeyBucketRow(Bytes key, int valueBytes, Supplier<Bytes> value) {
         return key.toBytes();
     }
 
-    private static Bytes message(VersionedKeyValue kv, int sizeBytes) {
-        var message = new ArrayOutput(sizeBytes);
-        write(kv, message);
+    static Bytes message(Bytes key, StoredVersion version) {
+        var message = new ArrayOutput(messageBytes(key, version));
+        bytesField(message, 1, key);
+        varintField(message, 2, version.create());
+        varintField(message, 3, version.mod());
+        varintField(message, 4, version.version());
+        bytesField(message, 5, version.value());
+        varintField(message, 6, version.lease());
         return message.toBytes();
-    }
-
-    private static void write(VersionedKeyValue kv, ByteOutput message) {
-        bytesField(message, 1, kv.key());
-        varintField(message, 2, kv.createRevision());
-        varintField(message, 3, kv.modRevision());
-        varintField(message, 4, kv.version());
-        bytesField(message, 5, kv.value());
-        varintField(message, 6, kv.lease());
     }
 
     private static void bytesField(ByteOutput message, int field, Bytes value) {

@@ -3,7 +3,6 @@ package io.leme.store.mvcc.hash;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.StoreBudget;
-import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.hash.OldVersionBatch.Version;
 import io.leme.store.mvcc.range.KeyCursor;
 import io.leme.store.mvcc.range.KeyReader;
@@ -16,7 +15,9 @@ import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the key space as the rows that an etcd with the same history has in its bucket `key`, in
 /// the order of their revisions.
@@ -31,6 +32,9 @@ public final class KeyBucketScan {
     private final StatePosition position;
     private final KeyReader keys;
     private final long maxSortBytes;
+
+    /// The old versions of [#all] are kept for its next call if they fit into one batch.
+    private @Nullable List<Version> onlyBatch;
 
     public KeyBucketScan(Reader rows, StatePosition position) {
         this(rows, position, StoreBudget.ofHeap().rangeBytes());
@@ -47,7 +51,11 @@ public final class KeyBucketScan {
     /// that revision, and all later events.
     public void all(Consumer<KeyBucketRow> visitor) {
         long compacted = position.compactRevision();
-        oldVersions(compacted, true, visitor);
+        if (onlyBatch == null) {
+            onlyBatch = oldVersions(compacted, true, visitor);
+        } else {
+            OldVersionGroup.visit(rows, onlyBatch, visitor);
+        }
         if (compacted > StatePosition.FRESH.revision() && !hasEvents(compacted)) {
             visitor.accept(KeyBucketRow.deletion(compacted, 0, Bytes.EMPTY));
         }
@@ -57,7 +65,9 @@ public final class KeyBucketScan {
     /// Visits the rows that etcd's HashKV covers. Of the versions at or below the compact revision,
     /// etcd takes those that are still visible at `revision`, or all if no key exists then.
     void hashed(long revision, Consumer<KeyBucketRow> visitor) {
-        oldVersions(hasKeys(revision) ? revision : position.compactRevision(), false, visitor);
+        var _ =
+                oldVersions(
+                        hasKeys(revision) ? revision : position.compactRevision(), false, visitor);
         events(revision, visitor);
     }
 
@@ -81,7 +91,7 @@ public final class KeyBucketScan {
     /// Visits the events above the compact revision, up to `last`.
     private void events(long last, Consumer<KeyBucketRow> visitor) {
         long previous = Math.max(StatePosition.FRESH.revision(), position.compactRevision());
-        try (Cursor events = rows.cursor(Table.REVISIONS, EventRow.firstOf(previous + 1), null)) {
+        try (Cursor events = rows.scan(Table.REVISIONS, EventRow.firstOf(previous + 1), null)) {
             while (events.next()) {
                 long revision = EventRow.revisionOf(events.key());
                 bump(previous, revision - 1, last, visitor);
@@ -112,40 +122,50 @@ public final class KeyBucketScan {
     }
 
     /// Visits the versions at or below the compact revision that are visible at `visibleAt`.
-    private void oldVersions(
+    ///
+    /// @return the versions if they were one batch
+    private @Nullable List<Version> oldVersions(
             long visibleAt, boolean withDeletions, Consumer<KeyBucketRow> visitor) {
+        if (position.compactRevision() <= 0) {
+            return List.of();
+        }
         Version last = null;
-        boolean more = position.compactRevision() > 0;
-        while (more) {
+        while (true) {
             var batch = new OldVersionBatch(maxSortBytes, last);
             addCurrent(batch);
             addSuperseded(visibleAt, batch);
             if (withDeletions) {
                 addDeletions(batch);
             }
-            for (Version version : batch.sorted()) {
-                visitor.accept(row(version));
-                last = version;
+            List<Version> sorted = batch.sorted();
+            OldVersionGroup.visit(rows, sorted, visitor);
+            if (batch.isLast()) {
+                return last == null ? sorted : null;
             }
-            more = !batch.isLast();
+            last = sorted.getLast();
         }
     }
 
     private void addCurrent(OldVersionBatch batch) {
         try (Cursor live = rows.cursor(Table.LIVE, Bytes.EMPTY, null)) {
-            while (live.next()) {
+            for (long place = 0; live.next(); place++) {
                 ByteBuffer row = live.value();
                 var header = StoredVersion.header(row.duplicate());
                 long mod = header.varint();
                 if (mod <= position.compactRevision() && batch.accepts(mod, header.varint())) {
-                    batch.add(located(live.key(), StoredVersion.of(row, rows), Version.CURRENT));
+                    batch.add(
+                            located(
+                                    live.key(),
+                                    StoredVersion.of(row, rows),
+                                    Version.CURRENT,
+                                    place));
                 }
             }
         }
     }
 
     private void addSuperseded(long visibleAt, OldVersionBatch batch) {
-        try (Cursor past = rows.cursor(Table.PAST, Bytes.EMPTY, null)) {
+        try (Cursor past = rows.scan(Table.PAST, Bytes.EMPTY, null)) {
             while (past.next()) {
                 if (PastKey.supersededAtOf(past.key()) <= visibleAt) {
                     continue;
@@ -154,7 +174,8 @@ public final class KeyBucketScan {
                 long mod = PastRow.modOf(row);
                 if (mod <= position.compactRevision() && batch.accepts(mod, PastRow.subOf(row))) {
                     PastKey key = PastKey.of(past.key());
-                    batch.add(located(key.key(), PastRow.version(row, rows), key.supersededAt()));
+                    batch.add(
+                            located(key.key(), PastRow.version(row, rows), key.supersededAt(), 0));
                 }
             }
         }
@@ -170,32 +191,15 @@ public final class KeyBucketScan {
                 if (EventRow.isDelete(event) && batch.accepts(compacted, sub)) {
                     batch.add(
                             new Version(
-                                    compacted, sub, EventRow.keyOf(event), Version.DELETION, 0));
+                                    compacted, sub, EventRow.keyOf(event), Version.DELETION, 0, 0));
                 }
             }
         }
     }
 
-    private static Version located(Bytes key, StoredVersion version, long supersededAt) {
+    private static Version located(
+            Bytes key, StoredVersion version, long supersededAt, long place) {
         int valueBytes = KeyBucketRow.messageBytes(key, version);
-        return new Version(version.mod(), version.sub(), key, supersededAt, valueBytes);
-    }
-
-    private KeyBucketRow row(Version version) {
-        return version.supersededAt() == Version.DELETION
-                ? KeyBucketRow.deletion(version.mod(), version.sub(), version.key())
-                : KeyBucketRow.put(
-                        version.mod(), version.sub(), version.valueBytes(), () -> read(version));
-    }
-
-    private VersionedKeyValue read(Version version) {
-        StoredVersion stored =
-                version.supersededAt() == Version.CURRENT
-                        ? keys.latest(version.key())
-                        : keys.superseded(version.key(), version.supersededAt());
-        if (stored == null) {
-            throw new IllegalStateException("a row of the snapshot is gone: " + version);
-        }
-        return stored.toKeyValue(version.key());
+        return new Version(version.mod(), version.sub(), key, supersededAt, place, valueBytes);
     }
 }

@@ -4,13 +4,12 @@ import io.leme.store.base.Bytes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Sorts versions by revision in limited memory: of those that are added in any order, it keeps the
 /// lowest ones above the previous batch.
 final class OldVersionBatch {
-    /// Memory of a [Version] and of its place in the queue, without the bytes of its key.
+    /// Memory of a [Version] and of its place in the list, without the bytes of its key.
     private static final int OVERHEAD_BYTES = 96;
 
     private static final Comparator<Version> ORDER =
@@ -18,15 +17,16 @@ final class OldVersionBatch {
 
     private final long maxBytes;
     private final @Nullable Version after;
-    private final PriorityQueue<Version> highestFirst = new PriorityQueue<>(ORDER.reversed());
+    private final List<Version> versions = new ArrayList<>();
     private long bytes;
     private @Nullable Version lowestDropped;
 
     /// Locates a version.
     ///
     /// @param supersededAt [#CURRENT], [#DELETION], or the revision that replaced the version
+    /// @param place of a current version among the rows of `live`
     /// @param valueBytes size of the value of its [KeyBucketRow]
-    record Version(long mod, long sub, Bytes key, long supersededAt, int valueBytes) {
+    record Version(long mod, long sub, Bytes key, long supersededAt, long place, int valueBytes) {
         static final long CURRENT = 0;
         static final long DELETION = -1;
     }
@@ -44,10 +44,15 @@ final class OldVersionBatch {
     }
 
     void add(Version version) {
-        highestFirst.add(version);
+        versions.add(version);
         bytes += OVERHEAD_BYTES + version.key.length();
-        while (bytes > maxBytes && highestFirst.size() > 1) {
-            Version dropped = highestFirst.remove();
+        if (bytes <= maxBytes) {
+            return;
+        }
+        // An eighth is dropped at once, so that the list is rarely sorted.
+        versions.sort(ORDER);
+        while (bytes > maxBytes - maxBytes / 8 && versions.size() > 1) {
+            Version dropped = versions.removeLast();
             bytes -= OVERHEAD_BYTES + dropped.key.length();
             lowestDropped = dropped;
         }
@@ -59,7 +64,6 @@ final class OldVersionBatch {
     }
 
     List<Version> sorted() {
-        List<Version> versions = new ArrayList<>(highestFirst);
         versions.sort(ORDER);
         return versions;
     }
