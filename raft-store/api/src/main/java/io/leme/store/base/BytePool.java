@@ -2,9 +2,9 @@ package io.leme.store.base;
 
 /// A number of bytes that clients reserve before they take memory.
 ///
-/// A client gets a further reservation only while it leaves half as much free as it holds. Small
-/// reservations may exceed the limit by a quarter, so large ones never keep them out. A reservation
-/// that is alone may have any size, because its owner limits that.
+/// A client gets a further reservation only while it leaves half as much free as it holds. For
+/// small reservations the limit is a quarter higher, so large ones never keep them out. A
+/// reservation that is alone may have any size, because its owner limits that.
 ///
 /// Threads: any.
 public final class BytePool {
@@ -49,10 +49,11 @@ public final class BytePool {
 
     private boolean fits(Claim claim, long bytes) {
         long free = limitBytes - reservedBytes - bytes;
+        long owed = (claim.share.bytes - claim.bytes) / 2;
         if (claim.bytes + bytes <= SMALL_BYTES) {
-            return free >= -limitBytes / 4;
+            return free + limitBytes / 4 >= owed;
         }
-        return reservedBytes == claim.bytes || free >= (claim.share.bytes - claim.bytes) / 2;
+        return reservedBytes == claim.bytes || free >= owed;
     }
 
     private void add(Claim claim, long bytes) {

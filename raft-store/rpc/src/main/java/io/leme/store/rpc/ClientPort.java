@@ -21,8 +21,10 @@ import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
+import io.leme.store.rpc.http2.DirectMemory;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.service.CallerAuthenticator;
@@ -58,8 +60,8 @@ public final class ClientPort implements AutoCloseable {
     private static final int METRICS_CONNECTIONS = 64;
     private static final int METRICS_STREAM_BYTES = 4 << 20;
 
-    private final ConnectionLimit clients =
-            ConnectionLimit.of(StoreBudget.ofHeap(), ProcessMetric.maxFileDescriptors());
+    private final ConnectionLimit clients;
+    private final ResponseMemory responses = DirectMemory.forResponses();
     private final StoreSettings settings;
     private final Services services;
     private final PortEnvironment environment;
@@ -111,7 +113,8 @@ public final class ClientPort implements AutoCloseable {
         this.settings = settings;
         this.services = services;
         this.environment = environment;
-        ResponseBufferAllocator buffers = ResponseBufferAllocator.sizedForMemory();
+        clients = ConnectionLimit.of(StoreBudget.ofHeap(), filesBesideMetrics(settings));
+        var buffers = new ResponseBufferAllocator(StoreBudget.ofHeap().bufferPoolBytes());
         listeners = new ListenerGroup(settings.member(), buffers, environment.ticker());
         streams =
                 new OpenStreams(
@@ -120,7 +123,7 @@ public final class ClientPort implements AutoCloseable {
                         settings.cluster().electionTimeout(),
                         services.extension()::staleness);
         grpc = new GrpcServices(settings, services, environment, streams);
-        List<ServerServiceDefinition> basic = grpc.basic(buffers::isFull);
+        List<ServerServiceDefinition> basic = grpc.basic(responses::isFull);
         loopbacks.add(grpc.recipeLoopback(basic));
         definitions = grpc.withRecipes(basic, loopbacks.getFirst());
         CallMetrics metrics = grpc.metrics(definitions);
@@ -134,6 +137,13 @@ public final class ClientPort implements AutoCloseable {
                 clients::streamBytes);
         grpc.register(listeners.loops());
         environment.answers().addEventLoops(listeners.loops());
+    }
+
+    private static long filesBesideMetrics(StoreSettings settings) {
+        long files = ProcessMetric.maxFileDescriptors();
+        return settings.member().urls().listenMetrics().isEmpty()
+                ? files
+                : Math.max(files / 2, files - METRICS_CONNECTIONS - ConnectionLimit.MAX_UNADMITTED);
     }
 
     /// Listens on all client and metrics URLs. Connections to client URLs wait for
@@ -218,9 +228,11 @@ public final class ClientPort implements AutoCloseable {
         return listeners.listen(
                 "--listen-client-urls",
                 wanted,
+                clients,
                 (builder, schemes) -> {
                     var negotiator =
-                            new PortNegotiator(schemes, endpoints, traffic, unary, limits, clients);
+                            new PortNegotiator(
+                                    schemes, endpoints, traffic, unary, limits, clients, responses);
                     grpcSockets.add(negotiator);
                     guarded.forEach(builder::addService);
                     interceptors.forEach(builder::intercept);
@@ -241,10 +253,17 @@ public final class ClientPort implements AutoCloseable {
         return listeners.listen(
                 flag,
                 wanted,
+                connections,
                 (builder, schemes) ->
                         builder.protocolNegotiator(
                                 new PortNegotiator(
-                                        schemes, endpoints, traffic, none, limits, connections)));
+                                        schemes,
+                                        endpoints,
+                                        traffic,
+                                        none,
+                                        limits,
+                                        connections,
+                                        responses)));
     }
 
     private HttpEndpoints endpoints(Optional<JsonGateway> gateway, HttpAccessRules access) {

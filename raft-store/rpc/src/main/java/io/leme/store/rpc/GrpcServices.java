@@ -33,6 +33,7 @@ import io.leme.store.rpc.http2.MessageStreamInterceptor;
 import io.leme.store.rpc.kv.EventLoopReads;
 import io.leme.store.rpc.kv.KvService;
 import io.leme.store.rpc.kv.RangeHandler;
+import io.leme.store.rpc.limit.SharedMethods;
 import io.leme.store.rpc.recipe.ElectionService;
 import io.leme.store.rpc.recipe.LockService;
 import io.leme.store.rpc.recipe.LoopbackClient;
@@ -144,7 +145,7 @@ final class GrpcServices {
         all.addAll(keyValues(headers, responseMemoryFull));
         otherServices(headers).forEach(service -> all.add(service.bindService()));
         reflection().forEach(service -> all.add(service.bindService()));
-        return services.extension().apply(all, headers);
+        return services.extension().apply(all.stream().map(SharedMethods::of).toList(), headers);
     }
 
     /// The services that read keys, and share the memory for that.

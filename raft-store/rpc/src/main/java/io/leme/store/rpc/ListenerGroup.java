@@ -8,6 +8,7 @@ import io.leme.store.config.MemberSettings.Connections;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.net.NettyPorts;
 import io.leme.store.rpc.limit.ConnectionLimit;
+import io.leme.store.rpc.limit.LoopTurns;
 import io.leme.store.rpc.limit.TcpKeepAlive;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
@@ -62,7 +63,7 @@ final class ListenerGroup implements AutoCloseable {
         this.tls = member.security().client().map(ServerTls::of);
         this.accepting = NettyPorts.eventLoops("client-accept", 1);
         this.loops =
-                NettyPorts.eventLoops("client-loop", Runtime.getRuntime().availableProcessors());
+                LoopTurns.eventLoops("client-loop", Runtime.getRuntime().availableProcessors());
     }
 
     EventLoopGroup loops() {
@@ -78,11 +79,12 @@ final class ListenerGroup implements AutoCloseable {
     List<URI> listen(
             String flag,
             List<URI> urls,
+            ConnectionLimit limit,
             BiConsumer<NettyServerBuilder, PortNegotiator.Schemes> services) {
         Map<URI, URI> bound = new HashMap<>();
         for (ListenSocket socket : ListenSocket.of(urls)) {
             try {
-                NettyServerBuilder builder = builder(socket);
+                NettyServerBuilder builder = builder(socket, limit);
                 services.accept(builder, schemes(socket));
                 Server server = builder.build();
                 servers.add(server);
@@ -110,18 +112,19 @@ final class ListenerGroup implements AutoCloseable {
         return URI.create(url.getScheme() + "://" + file.get().toUri().normalize().getRawPath());
     }
 
-    private NettyServerBuilder builder(ListenSocket socket) throws IOException {
+    private NettyServerBuilder builder(ListenSocket socket, ConnectionLimit limit)
+            throws IOException {
         NettyServerBuilder builder = NettyServerBuilder.forAddress(socket.address());
         if (socket.address() instanceof UnixDomainSocketAddress unix) {
             UnixSocketFile.prepare(unix.getPath());
             // gRPC sets this option of TCP, and Netty would log a warning for each connection.
-            builder.channelFactory(() -> notAccepting(new NioServerDomainSocketChannel()))
+            builder.channelFactory(() -> notAccepting(new NioServerDomainSocketChannel(), limit))
                     .withChildOption(ChannelOption.SO_KEEPALIVE, null);
         } else if (socket.address() instanceof InetSocketAddress tcp && tcp.isUnresolved()) {
             throw new IOException("the host name is unknown");
         } else {
             // SO_REUSEADDR is on by default, in the JDK as in Go.
-            builder.channelFactory(() -> notAccepting(new NioServerSocketChannel()));
+            builder.channelFactory(() -> notAccepting(new NioServerSocketChannel(), limit));
             TcpKeepAlive.options().forEach(builder::withChildOption);
             if (member.listeners().reusePort()) {
                 builder.withOption(NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT), true);
@@ -137,13 +140,15 @@ final class ListenerGroup implements AutoCloseable {
                 .directExecutor()
                 .withChildOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER)
                 .withChildOption(ChannelOption.ALLOCATOR, buffers)
+                .withChildOption(ChannelOption.RECVBUF_ALLOCATOR, LoopTurns.reads())
                 .maxInboundMetadataSize(ConnectionLimit.MAX_HEADER_BYTES)
                 .maxConcurrentCallsPerConnection(connections.maxStreams())
                 .permitKeepAliveTime(connections.shortestPing().toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true);
     }
 
-    private ServerChannel notAccepting(ServerChannel socket) {
+    private ServerChannel notAccepting(ServerChannel socket, ConnectionLimit limit) {
+        limit.guard(socket);
         socket.config().setAutoRead(false);
         sockets.add(socket);
         return socket;

@@ -9,14 +9,18 @@ import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http1Handler;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http.HttpEndpoints;
+import io.leme.store.rpc.http.PacedWriter;
 import io.leme.store.rpc.http2.FrameCoalescer;
 import io.leme.store.rpc.http2.HeaderAdmission;
 import io.leme.store.rpc.http2.MessageStreamFactory;
+import io.leme.store.rpc.http2.ResponseScheduler;
 import io.leme.store.rpc.http2.StreamAdmission;
 import io.leme.store.rpc.http2.UnaryFastPath;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionAccount;
 import io.leme.store.rpc.limit.ConnectionLimit;
+import io.leme.store.rpc.limit.ConnectionShare;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -49,6 +53,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     private final UnaryMethods unary;
     private final InboundMemory.Limits limits;
     private final ConnectionLimit connections;
+    private final ResponseMemory responses;
     private final ChannelGroup httpConnections =
             new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
     private final ChannelGroup http2Connections =
@@ -63,13 +68,15 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             CallTraffic traffic,
             UnaryMethods unary,
             InboundMemory.Limits limits,
-            ConnectionLimit connections) {
+            ConnectionLimit connections,
+            ResponseMemory responses) {
         this.schemes = schemes;
         this.endpoints = endpoints;
         this.traffic = traffic;
         this.unary = unary;
         this.limits = limits;
         this.connections = connections;
+        this.responses = responses;
     }
 
     @Override
@@ -110,10 +117,13 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             @Nullable SSLSession session) {
         Channel channel = current.channel();
         MessageStreamFactory streams = new MessageStreamFactory(grpc, traffic);
+        ResponseMemory.Account unread = ResponseScheduler.install(grpc, channel, responses);
+        var share = new ConnectionShare(channel.eventLoop(), unread::isFull);
         Attributes.Builder attributesBuilder =
                 Attributes.newBuilder()
                         .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, channel.localAddress())
                         .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress())
+                        .set(ConnectionShare.KEY, share)
                         .set(MessageStreamFactory.KEY, streams);
         if (session != null) {
             attributesBuilder.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
@@ -125,7 +135,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         ConnectionAccount account = channel.attr(ACCOUNT).get();
         new Http2FrameRouter(
                         grpc,
-                        new Http2RequestHandler(grpc, endpoints, memory),
+                        new Http2RequestHandler(grpc, endpoints, memory, share),
                         streams,
                         new UnaryFastPath(grpc, frames, unary, attributes),
                         memory,
@@ -148,6 +158,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                         endpoints, new InboundMemory(limits), current.channel().attr(ACCOUNT).get())
                 .reversed()
                 .forEach(handler -> pipeline.addAfter(current.name(), null, handler));
+        pipeline.addAfter(current.name(), null, new PacedWriter(current.channel(), responses));
         grpc.notifyUnused();
     }
 

@@ -1,12 +1,9 @@
 package io.leme.store.rpc;
 
-import io.leme.store.base.NativeBudget;
-import io.leme.store.base.StoreBudget;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledDirectByteBuf;
-import io.netty.util.internal.PlatformDependent;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,11 +17,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The piece that was released last is used first, because the processor's cache may still have it.
 ///
-/// A response stays in its buffers until its client has read it. [#isFull] tells when unread
-/// responses take so much memory that no further large one should be built. It measures the buffers
-/// themselves, which are released when they have been sent, or earlier with their call or
-/// connection.
-///
 /// Threads: any.
 public final class ResponseBufferAllocator extends AbstractByteBufAllocator {
     /// The largest buffer that gRPC asks for.
@@ -35,30 +27,13 @@ public final class ResponseBufferAllocator extends AbstractByteBufAllocator {
     private final PooledByteBufAllocator nettyPool = PooledByteBufAllocator.DEFAULT;
     private final Deque<ByteBuffer> free = new ArrayDeque<>();
     private final int maxPieces;
-    private final long maxUnreadBytes;
 
     /// The pieces that exist, free or in use. Guarded by `free`.
     private int pieces;
 
-    public ResponseBufferAllocator(long maxKeptBytes, long maxUnreadBytes) {
+    public ResponseBufferAllocator(long maxKeptBytes) {
         super(true);
         this.maxPieces = (int) (maxKeptBytes / PIECE_BYTES);
-        this.maxUnreadBytes = maxUnreadBytes;
-    }
-
-    /// Keeps as many pieces as the budget of the member allows. Unread responses may take half of
-    /// the memory beside the heap, and at most 1 GiB: the length of one response is a 31-bit
-    /// number.
-    static ResponseBufferAllocator sizedForMemory() {
-        long networkBytes =
-                NativeBudget.ofProcess().networkBytes(PlatformDependent.maxDirectMemory());
-        return new ResponseBufferAllocator(
-                StoreBudget.ofHeap().bufferPoolBytes(), Math.min(1L << 30, networkBytes / 2));
-    }
-
-    /// Whether there is no memory left for more of a large response.
-    public boolean isFull() {
-        return nettyPool.pinnedDirectMemory() > maxUnreadBytes;
     }
 
     @Override

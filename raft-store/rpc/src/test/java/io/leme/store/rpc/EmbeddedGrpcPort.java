@@ -9,8 +9,10 @@ import io.leme.store.net.EmbeddedConnection;
 import io.leme.store.net.Http2Frames;
 import io.leme.store.net.Http2Responses;
 import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.http2.DirectMemory;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.telemetry.Metrics;
 import io.netty.channel.Channel;
@@ -40,6 +42,11 @@ final class EmbeddedGrpcPort {
 
     /// @param fast whether [UnaryFastPath] serves what it can
     EmbeddedGrpcPort(ServerServiceDefinition service, boolean fast) throws Exception {
+        this(service, fast, DirectMemory.forResponses());
+    }
+
+    EmbeddedGrpcPort(ServerServiceDefinition service, boolean fast, ResponseMemory responses)
+            throws Exception {
         var metrics = new Metrics();
         var traffic =
                 new CallTraffic(
@@ -57,7 +64,8 @@ final class EmbeddedGrpcPort {
                         traffic,
                         new UnaryMethods(fast ? List.of(service) : List.of(), List.of(), traffic),
                         new InboundMemory.Limits(requests, 1 << 20, PATIENCE),
-                        connections);
+                        connections,
+                        responses);
         EventLoopGroup loops = loops();
         NettyServerBuilder.forAddress(LocalAddress.ANY)
                 .channelFactory(() -> socket)
@@ -87,7 +95,10 @@ final class EmbeddedGrpcPort {
 
     EmbeddedConnection connect() throws Exception {
         var connection = new EmbeddedConnection();
+        var buffers = connection.channel().alloc();
         ((ChannelInboundHandler) acceptor.handler()).channelRead(acceptor, connection.channel());
+        // gRPC has set its own allocator, whose buffers the connection cannot count.
+        connection.channel().config().setAllocator(buffers);
         return connection;
     }
 

@@ -20,6 +20,7 @@ import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
+import io.leme.store.rpc.http2.DirectMemory;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
@@ -81,7 +82,8 @@ class RequestAdmissionTest {
                                         traffic,
                                         none,
                                         limits,
-                                        new ConnectionLimit(1000, 64 << 20)))
+                                        new ConnectionLimit(1000, 64 << 20),
+                                        DirectMemory.forResponses()))
                         .build()
                         .start();
         resources.<AutoCloseable>add("server", server::shutdownNow);

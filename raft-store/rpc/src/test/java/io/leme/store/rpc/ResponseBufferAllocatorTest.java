@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 class ResponseBufferAllocatorTest {
     private static final int PIECE = ResponseBufferAllocator.PIECE_BYTES;
 
-    private final ResponseBufferAllocator buffers =
-            new ResponseBufferAllocator(2L * PIECE, Long.MAX_VALUE);
+    private final ResponseBufferAllocator buffers = new ResponseBufferAllocator(2L * PIECE);
 
     @Test
     void theMemoryThatWasReleasedLastIsUsedFirst() {

@@ -18,6 +18,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
+import io.leme.store.rpc.http2.DirectMemory;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
@@ -69,7 +70,8 @@ class StreamAdmissionTest {
                                         traffic,
                                         none,
                                         InboundMemory.Limits.standard(1 << 20),
-                                        limit))
+                                        limit,
+                                        DirectMemory.forResponses()))
                         .build()
                         .start();
         resources.<AutoCloseable>add("server", server::shutdownNow);

@@ -25,6 +25,7 @@ import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
+import io.leme.store.rpc.http2.DirectMemory;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
@@ -96,7 +97,8 @@ class UnaryFastPathTest {
                                         traffic,
                                         methods,
                                         InboundMemory.Limits.standard(4 << 20),
-                                        new ConnectionLimit(1000, 64 << 20)))
+                                        new ConnectionLimit(1000, 64 << 20),
+                                        DirectMemory.forResponses()))
                         .build()
                         .start();
         channel = channel().build();

@@ -22,8 +22,17 @@ public final class BlockingSender<RespT> {
         this.observer.setOnCancelHandler(this::signal);
     }
 
+    /// Returns when the client is ready again, so that the caller builds no further message on the
+    /// heap for a client that does not read.
+    ///
     /// @throws StatusException when the client has disconnected
     public void send(RespT message) throws StatusException {
+        awaitClient();
+        observer.onNext(message);
+        awaitClient();
+    }
+
+    private void awaitClient() throws StatusException {
         lock.lock();
         try {
             while (!observer.isReady() && !observer.isCancelled()) {
@@ -35,10 +44,9 @@ public final class BlockingSender<RespT> {
         if (observer.isCancelled()) {
             throw Status.CANCELLED.asException();
         }
-        observer.onNext(message);
     }
 
-    /// Waits until [#send] would not block. Returns false if it still would after `timeout`.
+    /// Waits until the client is ready or gone. Returns false if it is neither after `timeout`.
     ///
     /// @throws StatusException when the thread is interrupted
     public boolean awaitReady(Duration timeout) throws StatusException {

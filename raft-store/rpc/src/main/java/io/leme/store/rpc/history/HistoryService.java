@@ -14,6 +14,7 @@ import io.leme.store.mvcc.ChangeScan;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
+import io.leme.store.rpc.limit.ConnectionShare;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
@@ -74,9 +75,9 @@ public final class HistoryService extends HistoryGrpc.HistoryImplBase {
             observer.onError(invalid);
             return;
         }
-        BytePool.Claim claim = heapRanges.newShare().newClaim();
+        BytePool.Claim claim = ConnectionShare.of(heapRanges).newClaim();
         Context.current().addListener(_ -> claim.close(), Runnable::run);
-        var memory = new PageMemory(claim, responseMemoryFull);
+        var memory = new PageMemory(claim, ConnectionShare.responsesFull(responseMemoryFull));
         read(
                 observer,
                 (caller, view) -> {

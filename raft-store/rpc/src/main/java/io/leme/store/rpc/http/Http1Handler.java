@@ -4,6 +4,7 @@ import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http1Input.ContinueExpected;
 import io.leme.store.rpc.http.Http1Input.Request;
 import io.leme.store.rpc.limit.ConnectionAccount;
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -127,10 +128,8 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
                         .map(CompletableFuture::<HttpReply>completedFuture)
                         .orElseGet(() -> endpoints.handle(received(context, request)));
         cancel = () -> pending.cancel(true);
-        var _ =
-                pending.exceptionally(HttpEndpoints::internalError)
-                        .thenAccept(reply ->
-                                context.executor().execute(() -> respond(context, request, reply)));
+        EncodedReply.deliver(
+                pending, context, (reply, body) -> respond(context, request, reply, body));
     }
 
     private static ReceivedRequest received(ChannelHandlerContext context, Request request) {
@@ -143,14 +142,15 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
                 request.body());
     }
 
-    private void respond(ChannelHandlerContext context, Request request, HttpReply reply) {
+    private void respond(
+            ChannelHandlerContext context, Request request, HttpReply reply, ByteBuf body) {
         request.memory().close();
         if (!context.channel().isActive()) {
             return;
         }
         working = reply instanceof HttpReply.Stream;
         switch (reply) {
-            case TextReply text -> response(context, request).send(text);
+            case TextReply text -> response(context, request).send(text, body);
             case HttpReply.Stream stream -> {
                 closing = closing || !Http1Response.hasChunks(request.head());
                 endless = stream.isEndless();

@@ -35,11 +35,10 @@ record Http1Response(
         return request.protocolVersion().compareTo(HttpVersion.HTTP_1_1) >= 0;
     }
 
-    void send(TextReply reply) {
-        byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+    void send(TextReply reply, ByteBuf body) {
         HttpResponse head = head(reply.status(), reply.contentType());
         head.headers()
-                .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
+                .set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes())
                 .set("X-Content-Type-Options", "nosniff");
         if (reply.status().equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
             head.headers().set(HttpHeaderNames.ALLOW, "GET");
@@ -48,7 +47,7 @@ record Http1Response(
         finish(
                 request.method().equals(HttpMethod.HEAD)
                         ? LastHttpContent.EMPTY_LAST_CONTENT
-                        : new DefaultLastHttpContent(Unpooled.wrappedBuffer(body)));
+                        : new DefaultLastHttpContent(body.retain()));
     }
 
     @Override

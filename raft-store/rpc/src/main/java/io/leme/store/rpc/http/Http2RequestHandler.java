@@ -3,8 +3,8 @@ package io.leme.store.rpc.http;
 import com.google.protobuf.ByteString;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.limit.ConnectionShare;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 
 /// Handles the requests of an HTTP/2 connection that are not gRPC. Belongs to the connection's
 /// event loop.
@@ -28,15 +29,20 @@ public final class Http2RequestHandler {
     private final Http2ConnectionHandler handler;
     private final HttpEndpoints endpoints;
     private final InboundMemory memory;
+    private final ConnectionShare share;
 
     /// The requests that have no complete response yet, by stream.
     private final Map<Integer, Pending> pendingRequests = new HashMap<>();
 
     public Http2RequestHandler(
-            Http2ConnectionHandler handler, HttpEndpoints endpoints, InboundMemory memory) {
+            Http2ConnectionHandler handler,
+            HttpEndpoints endpoints,
+            InboundMemory memory,
+            ConnectionShare share) {
         this.handler = handler;
         this.endpoints = endpoints;
         this.memory = memory;
+        this.share = share;
     }
 
     public void start(
@@ -95,7 +101,9 @@ public final class Http2RequestHandler {
         Pending pending = pendingRequests.get(stream);
         if (pending != null) {
             var _ = cancel(stream);
-            var _ = pending.send(reply).addListener(_ -> pending.reset());
+            ByteBuf text = reply.encode(pending.context.alloc());
+            var _ = pending.send(reply, text).addListener(_ -> pending.reset());
+            text.release();
         }
     }
 
@@ -120,11 +128,20 @@ public final class Http2RequestHandler {
             ReceivedRequest request = toRequest();
             upload.complete();
             body = ByteString.EMPTY;
-            var result = endpoints.handle(request);
-            cancel = () -> result.cancel(true);
-            var _ =
-                    result.exceptionally(HttpEndpoints::internalError)
-                            .thenAccept(reply -> context.executor().execute(() -> respond(reply)));
+            if (HttpEndpoints.isScrape(request)) {
+                cancel = share.inTurn(ConnectionShare.Work.SCRAPE, () -> serve(request));
+            } else {
+                share.run(() -> {
+                    var result = serve(request);
+                    cancel = () -> result.cancel(true);
+                });
+            }
+        }
+
+        private CompletableFuture<HttpReply> serve(ReceivedRequest request) {
+            CompletableFuture<HttpReply> result = endpoints.handle(request);
+            EncodedReply.deliver(result, context, this::respond);
+            return result;
         }
 
         /// With the headers that the endpoints read.
@@ -141,7 +158,7 @@ public final class Http2RequestHandler {
             return ReceivedRequest.of(context.pipeline(), method, path, selected, body);
         }
 
-        private void respond(HttpReply reply) {
+        private void respond(HttpReply reply, ByteBuf encoded) {
             if (pendingRequests.get(stream) != this) {
                 // The client has cancelled the request in the meantime.
                 return;
@@ -150,9 +167,9 @@ public final class Http2RequestHandler {
             switch (reply) {
                 case TextReply text -> {
                     pendingRequests.remove(stream);
-                    var _ = send(text);
+                    var _ = send(text, encoded);
                 }
-                case HttpReply.Stream lines -> cancel = lines.start(this);
+                case HttpReply.Stream lines -> share.run(() -> cancel = lines.start(this));
                 case WebSocketUpgrade _ ->
                         throw new IllegalStateException("HTTP/2 has no Upgrade header");
             }
@@ -168,17 +185,16 @@ public final class Http2RequestHandler {
             }
         }
 
-        ChannelFuture send(TextReply reply) {
+        ChannelFuture send(TextReply reply, ByteBuf text) {
             if (!isOpen()) {
                 return context.newFailedFuture(new ClosedChannelException());
             }
-            byte[] text = reply.body().getBytes(StandardCharsets.UTF_8);
             boolean withBody = !HttpMethod.HEAD.asciiName().contentEquals(headers.method());
             Http2Headers head = head(reply.status(), reply.contentType());
-            head.setInt(HttpHeaderNames.CONTENT_LENGTH, text.length);
+            head.setInt(HttpHeaderNames.CONTENT_LENGTH, text.readableBytes());
             ChannelFuture written = writeHeaders(head, !withBody);
             if (withBody) {
-                return sendData(context.alloc().directBuffer(text.length).writeBytes(text), true);
+                return sendData(text.retain(), true);
             }
             handler.flush(context);
             return written;
@@ -203,7 +219,7 @@ public final class Http2RequestHandler {
 
         @Override
         public void write(String line, Runnable written) {
-            String piece = line + "\n";
+            byte[] piece = (line + "\n").getBytes(StandardCharsets.UTF_8);
             context.executor()
                     .execute(() -> HttpReply.Sink.onSuccess(sendPiece(piece, false), written));
         }
@@ -213,13 +229,13 @@ public final class Http2RequestHandler {
             context.executor()
                     .execute(() -> {
                         pendingRequests.remove(stream);
-                        var _ = sendPiece("", true);
+                        var _ = sendPiece(new byte[0], true);
                     });
         }
 
-        private ChannelFuture sendPiece(String piece, boolean last) {
+        private ChannelFuture sendPiece(byte[] piece, boolean last) {
             return isOpen()
-                    ? sendData(Unpooled.copiedBuffer(piece, StandardCharsets.UTF_8), last)
+                    ? sendData(context.alloc().directBuffer(piece.length).writeBytes(piece), last)
                     : context.newFailedFuture(new ClosedChannelException());
         }
 

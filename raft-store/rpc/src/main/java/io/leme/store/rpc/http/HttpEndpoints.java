@@ -75,6 +75,11 @@ public final class HttpEndpoints {
         return access.corsHeaders(origin);
     }
 
+    /// Whether the request takes a place in the queue of scrapes.
+    static boolean isScrape(ReceivedRequest request) {
+        return request.uri().startsWith("/metrics") || request.uri().startsWith("/debug/vars");
+    }
+
     static HttpReply internalError(Throwable failure) {
         return TextReply.text(INTERNAL_SERVER_ERROR, failure + "\n");
     }

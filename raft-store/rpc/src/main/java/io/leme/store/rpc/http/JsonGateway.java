@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.leme.store.base.BytePool;
 import io.leme.store.rpc.top.CallOrigin;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -55,7 +56,32 @@ public final class JsonGateway {
             return failed(Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
         }
         Optional<String> authorization = request.header(HttpHeaderNames.AUTHORIZATION);
-        return post(new GatewayCall<>(services, method.get(), authorization), request.body());
+        var call = new GatewayCall<>(services, method.get(), authorization);
+        return request.body().size() <= BytePool.SMALL_BYTES
+                ? post(call, request.body())
+                : postOffLoop(call, request.body());
+    }
+
+    /// Parses a large body on a thread of its own, because that takes milliseconds for each
+    /// megabyte.
+    private static CompletableFuture<HttpReply> postOffLoop(
+            GatewayCall<?, ?> call, ByteString body) {
+        var reply = new CompletableFuture<HttpReply>();
+        var started =
+                CompletableFuture.supplyAsync(
+                        () -> reply.isCancelled() ? reply : post(call, body),
+                        Thread::startVirtualThread);
+        var _ =
+                started.thenCompose(
+                                posted -> {
+                                    var _ = reply.whenComplete((_, _) -> posted.cancel(true));
+                                    return posted;
+                                })
+                        .handle((done, failure) ->
+                                failure == null
+                                        ? reply.complete(done)
+                                        : reply.completeExceptionally(failure));
+        return reply;
     }
 
     private static <ReqT> CompletableFuture<HttpReply> post(

@@ -4,12 +4,9 @@ import io.leme.store.rpc.telemetry.CallTraffic.SentMessages;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2Error;
-import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.ReferenceCountUtil;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,8 +35,6 @@ public final class MessageStream {
     /// a system call.
     private static final int SHARED_FLUSH_BYTES = 16 * 1024;
 
-    private static final int STALL_SECONDS = 3;
-
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler handler;
     private final int id;
@@ -55,8 +50,6 @@ public final class MessageStream {
 
     private int messages;
     private boolean failed;
-    private long writtenBatches;
-    private boolean stallCheckDue;
 
     MessageStream(
             ChannelHandlerContext context,
@@ -177,40 +170,9 @@ public final class MessageStream {
         } else {
             handler.flush(context);
         }
-        scheduleStallCheck();
-    }
-
-    private void scheduleStallCheck() {
-        if (!stallCheckDue && unwrittenBytes.get() >= BATCH_BYTES) {
-            stallCheckDue = true;
-            long before = writtenBatches;
-            var _ =
-                    context.executor()
-                            .schedule(() -> checkStall(before), STALL_SECONDS, TimeUnit.SECONDS);
-        }
-    }
-
-    /// Resets the stream of a client that does not read while memory is scarce. etcd's clients
-    /// resume a watch after this code.
-    private void checkStall(long batchesBefore) {
-        stallCheckDue = false;
-        if (handler.connection().stream(id) == null) {
-            return;
-        }
-        if (writtenBatches == batchesBefore && DirectMemory.isScarce()) {
-            failed = true;
-            handler.onError(
-                    context,
-                    false,
-                    Http2Exception.streamError(
-                            id, Http2Error.INTERNAL_ERROR, "the client does not read"));
-        } else {
-            scheduleStallCheck();
-        }
     }
 
     private void written(int bytes) {
-        writtenBatches++;
         long left = unwrittenBytes.addAndGet(-bytes);
         if (readyHandlerDue && left < readyThreshold) {
             readyHandlerDue = false;

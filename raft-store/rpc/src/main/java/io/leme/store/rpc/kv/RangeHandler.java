@@ -27,6 +27,7 @@ import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.convert.ResponseConverter;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
+import io.leme.store.rpc.limit.ConnectionShare;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
@@ -102,13 +103,14 @@ public final class RangeHandler {
             return;
         }
         Range range = RequestConverter.range(request);
+        BooleanSupplier full = ConnectionShare.responsesFull(responseMemoryFull);
         if (isReadWhileSent(request) && !LoopbackServer.isCurrentCallInProcess()) {
             Responder.end(
                     keyValues.range(
                             range,
                             request.getSerializable(),
                             caller,
-                            view -> sendWhileReading(view, range, observer)),
+                            view -> sendWhileReading(view, range, full, observer)),
                     observer,
                     current);
         } else if (isReadWhileSent(request)) {
@@ -119,7 +121,7 @@ public final class RangeHandler {
                     current);
         } else {
             Responder.send(
-                    read(range, request.getSerializable(), caller),
+                    read(range, request.getSerializable(), caller, full),
                     BufferedRangeResponse::whole,
                     observer,
                     current);
@@ -133,11 +135,11 @@ public final class RangeHandler {
     }
 
     private CompletableFuture<BufferedRangeResponse> read(
-            Range range, boolean serializable, Caller caller) {
+            Range range, boolean serializable, Caller caller, BooleanSupplier full) {
         KeyValueOperations.ReadBatcher batch = eventLoopReads.ofCurrentLoop();
         return batch != null && !serializable && KeyValueOperations.isShort(range)
-                ? batch.range(range, caller, view -> buffered(view, range))
-                : keyValues.range(range, serializable, caller, view -> buffered(view, range));
+                ? batch.range(range, caller, view -> buffered(view, range, full))
+                : keyValues.range(range, serializable, caller, view -> buffered(view, range, full));
     }
 
     /// Reads many keys for a client in this process. Their memory is reserved until the call ends.
@@ -156,32 +158,34 @@ public final class RangeHandler {
     }
 
     private UnaryOperator<KeySink> meteredUntilCallEnds() {
-        BytePool.Claim claim = heapRanges.newShare().newClaim();
+        BytePool.Claim claim = ConnectionShare.of(heapRanges).newClaim();
         Context.current().addListener(_ -> claim.close(), Runnable::run);
         return sink -> new MeteredKeys(sink, claim, heapRanges.limitBytes());
     }
 
     /// Sends the response while it is read.
     private ReadView sendWhileReading(
-            ReadView view, Range range, StreamObserver<InputStream> observer) {
+            ReadView view,
+            Range range,
+            BooleanSupplier full,
+            StreamObserver<InputStream> observer) {
         view.requireReadable(range.revision());
         LazyRangeResponse response =
                 new LazyRangeResponse(
-                        headers.at(view.revision()),
-                        sink -> view.range(range, sink),
-                        responseMemoryFull);
+                        headers.at(view.revision()), sink -> view.range(range, sink), full);
         observer.onNext(response);
         response.requireWhole();
         return view;
     }
 
-    private BufferedRangeResponse buffered(ReadView view, Range range) {
+    private BufferedRangeResponse buffered(ReadView view, Range range, BooleanSupplier full) {
         EncodedKeyValues keys = new EncodedKeyValues(chunks);
-        return response(view.range(range, keys), keys);
+        return response(view.range(range, keys), keys, full);
     }
 
-    private BufferedRangeResponse response(Result.Ranged ranged, EncodedKeyValues keys) {
-        if (keys.bytes() > BytePool.SMALL_BYTES && responseMemoryFull.getAsBoolean()) {
+    private BufferedRangeResponse response(
+            Result.Ranged ranged, EncodedKeyValues keys, BooleanSupplier full) {
+        if (keys.bytes() > BytePool.SMALL_BYTES && full.getAsBoolean()) {
             keys.release();
             throw new StoreErrorException(
                     keys.count() > 1

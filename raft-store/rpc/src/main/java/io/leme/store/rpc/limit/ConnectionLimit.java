@@ -25,13 +25,22 @@ public final class ConnectionLimit {
     /// About the heap of an HTTP/2 connection with a few streams.
     private static final int CONNECTION_BYTES = 16 << 10;
 
-    /// File descriptors that are left to the state, the log and the peers, at least.
-    private static final int OTHER_FILES = 256;
+    /// So many connections may be on their way to an event loop, or being closed, beyond the
+    /// limits.
+    static final int MAX_IN_TRANSIT = 16;
+
+    /// The most connections that are open without being admitted. Netty accepts up to 16 at once.
+    public static final int MAX_UNADMITTED = MAX_SURPLUS + MAX_IN_TRANSIT + 16;
+
+    /// At least so many file descriptors are not for admitted connections: the peer port takes up
+    /// to 160, and 256 are left to the JVM, the state and the log.
+    private static final int OTHER_FILES = MAX_UNADMITTED + 160 + 256;
 
     private final long maxConnections;
     private final long maxStreamBytes;
     private final Duration surplusLifetime;
     private final SequencedSet<Channel> surplus = new LinkedHashSet<>();
+    private final AcceptGate gate;
     private long connections;
     private long refusedConnections;
     private long streamBytes;
@@ -45,15 +54,22 @@ public final class ConnectionLimit {
         this.surplusLifetime = surplusLifetime;
         this.maxConnections = maxConnections;
         this.maxStreamBytes = maxStreamBytes;
+        this.gate = new AcceptGate(maxConnections + MAX_SURPLUS + MAX_IN_TRANSIT);
     }
 
     /// Also leaves file descriptors free, as etcd does: a member that can't open a file halts.
     ///
-    /// @param maxFiles the limit of the process
+    /// @param maxFiles the limit of the process, less what the metrics URLs may take
     public static ConnectionLimit of(StoreBudget budget, long maxFiles) {
-        long files = maxFiles - Math.min(maxFiles / 2, Math.max(OTHER_FILES, maxFiles / 8));
+        long files = maxFiles - Math.min(maxFiles / 8 * 7, Math.max(OTHER_FILES, maxFiles / 8));
         return new ConnectionLimit(
                 Math.min(files, budget.connectionBytes() / CONNECTION_BYTES), budget.streamBytes());
+    }
+
+    /// Has to be called for each listening socket, before it is registered. All must get the same
+    /// event loop.
+    public void guard(Channel socket) {
+        socket.pipeline().addFirst(gate);
     }
 
     /// Counts a new connection until it closes. Has to be called on its event loop.

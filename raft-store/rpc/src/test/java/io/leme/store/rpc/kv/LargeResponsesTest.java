@@ -21,6 +21,7 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.rpc.ResponseBufferAllocator;
 import io.leme.store.rpc.call.Responder;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
@@ -49,8 +50,9 @@ class LargeResponsesTest {
     private static final int LARGE = 12;
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    private final ResponseBufferAllocator buffers =
-            new ResponseBufferAllocator(0, (long) ROOM * MEBIBYTE);
+    private final ResponseBufferAllocator buffers = new ResponseBufferAllocator(0);
+    private final ResponseMemory memory =
+            new ResponseMemory((long) ROOM * MEBIBYTE, bytes -> takenBytes() > bytes);
     private final List<ManagedChannel> connections = new ArrayList<>();
     private Server server;
 
@@ -146,7 +148,7 @@ class LargeResponsesTest {
                 new LazyRangeResponse(
                         ResponseHeader.getDefaultInstance(),
                         sink -> give(request.getLimit(), sink),
-                        buffers::isFull);
+                        memory::isFull);
         caller.onNext(walk);
         try {
             walk.requireWhole();

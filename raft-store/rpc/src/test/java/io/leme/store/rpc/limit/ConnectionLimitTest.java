@@ -101,8 +101,8 @@ class ConnectionLimitTest {
     @CsvSource({
         "960, 1048576, 12288",
         "960, 4096, 3584",
-        "960, 1024, 768",
-        "960, 256, 128",
+        "960, 1024, 512",
+        "960, 256, 32",
         "42, 65536, 1024"
     })
     void theLimitFollowsTheBudgetAndTheFileDescriptors(

@@ -1,0 +1,111 @@
+package io.leme.store.rpc.limit;
+
+import io.leme.store.base.BytePool;
+import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
+
+/// The direct memory in which responses wait until their clients have read them.
+///
+/// One connection may fill it. Its unread responses then don't count against other connections, up
+/// to a *reserve* of a quarter beyond the limit. A connection has to leave half as much of the
+/// reserve free as it holds. The buffers themselves are measured, so responses count while they are
+/// still being built.
+///
+/// Threads: any.
+public final class ResponseMemory {
+    /// A client has stalled if it reads nothing of a response for this long.
+    public static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    /// An account reports changes in steps, so that small responses touch nothing that is shared.
+    private static final int STEP_BYTES = BytePool.SMALL_BYTES;
+
+    private final long limitBytes;
+    private final long reserveBytes;
+    private final LongPredicate exceeds;
+    private final AtomicLong unreadBytes = new AtomicLong();
+
+    /// @param exceeds tells whether all buffers take more than so many bytes
+    public ResponseMemory(long limitBytes, LongPredicate exceeds) {
+        this.limitBytes = limitBytes;
+        this.reserveBytes = limitBytes / 4;
+        this.exceeds = exceeds;
+    }
+
+    /// Whether a large response that belongs to no connection has to be refused.
+    public boolean isFull() {
+        return isFullFor(0);
+    }
+
+    private boolean isFullFor(long heldBytes) {
+        long extra = Math.min(reserveBytes - heldBytes / 2, unreadBytes.get() - heldBytes);
+        return exceeds.test(limitBytes + Math.max(0, extra));
+    }
+
+    /// @param holder is asked on `loop`, once per [#PATIENCE] while it has unread responses
+    public Account open(ScheduledExecutorService loop, Holder holder) {
+        return new Account(loop, holder);
+    }
+
+    /// The part of a connection that holds its unread responses.
+    @FunctionalInterface
+    public interface Holder {
+        /// @param scarce whether to drop the responses that have not moved since the last check
+        void checkProgress(boolean scarce);
+    }
+
+    /// The unread responses of one connection. Only its event loop changes them.
+    public final class Account {
+        private final ScheduledExecutorService loop;
+        private final Holder holder;
+        private long bytes;
+        private volatile long reportedBytes;
+        private boolean checkDue;
+
+        private Account(ScheduledExecutorService loop, Holder holder) {
+            this.loop = loop;
+            this.holder = holder;
+        }
+
+        public long bytes() {
+            return bytes;
+        }
+
+        /// @param change is negative for bytes that were sent or dropped
+        public void add(long change) {
+            bytes += change;
+            long rounded = bytes - bytes % STEP_BYTES;
+            if (rounded != reportedBytes) {
+                unreadBytes.addAndGet(rounded - reportedBytes);
+                reportedBytes = rounded;
+                scheduleCheck();
+            }
+        }
+
+        /// Whether this connection may have no further large response built.
+        public boolean isFull() {
+            return isFullFor(reportedBytes);
+        }
+
+        /// Whether this connection is using up the reserve of the others. It can do that with
+        /// responses that are built without asking [#isFull], such as those of writes.
+        public boolean isOverdrawn() {
+            return reportedBytes > 0 && exceeds.test(limitBytes + reserveBytes / 2) && isFull();
+        }
+
+        private void scheduleCheck() {
+            if (!checkDue && reportedBytes > 0) {
+                checkDue = true;
+                var _ = loop.schedule(this::check, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        }
+
+        private void check() {
+            holder.checkProgress(exceeds.test(limitBytes / 3 * 2));
+            checkDue = false;
+            scheduleCheck();
+        }
+    }
+}

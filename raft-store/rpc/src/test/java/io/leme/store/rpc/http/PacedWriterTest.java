@@ -1,0 +1,74 @@
+package io.leme.store.rpc.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.store.net.EmbeddedConnection;
+import io.leme.store.rpc.limit.LoopTurns;
+import io.leme.store.rpc.limit.ResponseMemory;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.nio.channels.ClosedChannelException;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class PacedWriterTest {
+    private final EmbeddedConnection connection = new EmbeddedConnection();
+    private final EmbeddedChannel channel = connection.channel();
+    private final byte[] large = new byte[3 * LoopTurns.WRITE_BYTES + 7];
+    private boolean scarce;
+
+    @BeforeEach
+    void open() {
+        new Random(1).nextBytes(large);
+        channel.pipeline().addLast(new PacedWriter(channel, new ResponseMemory(0, _ -> scarce)));
+    }
+
+    @AfterEach
+    void close() {
+        connection.close();
+    }
+
+    @Test
+    void aLargeResponseLeavesInPiecesAndLaterBytesFollowIt() {
+        var _ = channel.write(Unpooled.wrappedBuffer(large, 0, large.length - 1));
+        ChannelFuture last =
+                channel.writeAndFlush(Unpooled.wrappedBuffer(large, large.length - 1, 1));
+        channel.runPendingTasks();
+
+        assertThat(channel.outboundMessages()).hasSize(4);
+        assertThat(connection.written()).isEqualTo(large);
+        assertThat(last.isSuccess()).isTrue();
+    }
+
+    @Test
+    void aStalledClientIsDisconnectedOnlyWhileMemoryIsShort() {
+        channel.pipeline()
+                .addFirst(
+                        new ChannelOutboundHandlerAdapter() {
+                            @Override
+                            public void flush(ChannelHandlerContext context) {}
+                        });
+        ChannelFuture written = channel.writeAndFlush(Unpooled.wrappedBuffer(large));
+        awaitCheck();
+        awaitCheck();
+        assertThat(channel.isOpen()).isTrue();
+
+        scarce = true;
+        awaitCheck();
+
+        assertThat(channel.isOpen()).isFalse();
+        assertThat(written.cause()).isInstanceOf(ClosedChannelException.class);
+    }
+
+    private void awaitCheck() {
+        channel.advanceTimeBy(ResponseMemory.PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        channel.runPendingTasks();
+        channel.runPendingTasks();
+    }
+}
