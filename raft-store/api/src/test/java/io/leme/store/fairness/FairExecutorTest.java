@@ -18,7 +18,7 @@ class FairExecutorTest {
     private final FairExecutor executor =
             new FairExecutor("test", new FairExecutor.Limits(1, 1, 30), nanos::get, _ -> {});
     private final CompletableFuture<Void> queued = new CompletableFuture<>();
-    private final StringBuffer slices = new StringBuffer();
+    private final StringBuilder slices = new StringBuilder();
     private final TestCall alice = new TestCall("a", 1);
     private final TestCall bob = new TestCall("b", 1);
 
@@ -33,7 +33,7 @@ class FairExecutorTest {
         run(scan(alice, "a", 5), scan(bob, "b", 2));
 
         assertThat(slices).hasToString("ababaaa");
-        assertThat(bob.held).isFalse();
+        assertThat(bob.wasHeldBack()).isFalse();
     }
 
     @Test
@@ -41,7 +41,7 @@ class FairExecutorTest {
         run(scan(alice, "1", 6), scan(alice, "2", 2));
 
         assertThat(slices).hasToString("11111122");
-        assertThat(alice.held).isTrue();
+        assertThat(alice.wasHeldBack()).isTrue();
     }
 
     @Test
@@ -54,7 +54,7 @@ class FairExecutorTest {
     @Test
     void aScanEndsWithItsCaller() {
         CompletableFuture<Void> endless = scan(alice, "a", Integer.MAX_VALUE);
-        executor.execute(bob, () -> alice.cancelled = true);
+        executor.execute(bob, alice::cancel);
 
         assertThatThrownBy(() -> run(endless)).hasCauseInstanceOf(StoreErrorException.class);
         run(scan(bob, "b", 1));

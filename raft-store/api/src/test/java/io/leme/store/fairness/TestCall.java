@@ -2,12 +2,20 @@ package io.leme.store.fairness;
 
 /// A call that a test can cancel, and that remembers whether it was held back.
 public final class TestCall implements Requester {
-    public volatile boolean cancelled;
-    public volatile boolean held;
+    private volatile boolean cancelled;
+    private volatile boolean held;
     private final Flow flow;
 
     public TestCall(String identity, int connection) {
         flow = new Flow(identity, connection);
+    }
+
+    void cancel() {
+        cancelled = true;
+    }
+
+    public boolean wasHeldBack() {
+        return held;
     }
 
     @Override

@@ -77,7 +77,7 @@ class FairProposalsTest {
         flood(MEDIUM, 300);
 
         assertThat(commandsUntil(propose(MEDIUM, quiet))).isLessThan(30);
-        assertThat(quiet.held).isFalse();
+        assertThat(quiet.wasHeldBack()).isFalse();
     }
 
     @Test
@@ -102,7 +102,7 @@ class FairProposalsTest {
         IntStream.range(0, 10).forEach(_ -> applyNext(50));
 
         assertThat(proposals.pending()).isEqualTo(40);
-        assertThat(heavy.held).isTrue();
+        assertThat(heavy.wasHeldBack()).isTrue();
     }
 
     @Test

@@ -70,7 +70,7 @@ final class GapCursor implements Cursor {
             return false;
         }
         return mode == ScanMode.REVERSE
-                ? nextGap.endsAbove(last) || last.equals(nextGap.until())
+                ? nextGap.endsAbove(last) || Objects.equals(last, nextGap.until())
                 : last.successor().compareTo(nextGap.from()) >= 0;
     }
 
