@@ -3,6 +3,7 @@ package io.leme.store.rpc;
 import io.leme.common.x509.HandshakeTrustManager;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.PortTlsSettings;
+import io.leme.store.net.HeapSslHandler;
 import io.leme.store.net.NettyPorts;
 import io.leme.store.net.VerifiedConnections;
 import io.netty.channel.Channel;
@@ -11,6 +12,7 @@ import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.ImmediateExecutor;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -43,7 +45,8 @@ record ServerTls(SslContext context, Optional<VerifiedConnections> verified) {
     }
 
     SslHandler newHandler(Channel channel) {
-        SslHandler handler = context.newHandler(channel.alloc());
+        SslHandler handler =
+                new HeapSslHandler(context.newEngine(channel.alloc()), ImmediateExecutor.INSTANCE);
         verified.ifPresent(connections -> connections.add(channel, handler));
         return handler;
     }

@@ -2,6 +2,7 @@ package io.leme.store.ratis.transport;
 
 import io.leme.store.base.HandshakeFailureLog;
 import io.leme.store.base.Ticker;
+import io.leme.store.net.HeapSslHandler;
 import io.leme.store.net.NettyPorts;
 import io.leme.store.net.PlainHttpHandler;
 import io.leme.store.net.VerifiedConnections;
@@ -101,7 +102,9 @@ public final class PeerTlsHandlers {
     void dial(Channel channel, Address peer) {
         // Without a port Java caches no session. With one it would resume even an invalidated
         // session of TLS 1.3, and so not verify the peer again.
-        SslHandler tls = dialling.newHandler(channel.alloc(), peer.host(), -1, handshakes);
+        SslHandler tls =
+                new HeapSslHandler(
+                        dialling.newEngine(channel.alloc(), peer.host(), -1), handshakes);
         add(channel, tls, cause -> log.failed("peer " + peer, cause));
     }
 
@@ -110,7 +113,7 @@ public final class PeerTlsHandlers {
         channel.pipeline().addLast(new PlainHttpHandler());
         add(
                 channel,
-                accepting.newHandler(channel.alloc(), handshakes),
+                new HeapSslHandler(accepting.newEngine(channel.alloc()), handshakes),
                 cause -> log.rejected(client, cause));
     }
 
