@@ -53,7 +53,9 @@ public final class ArrayOutput implements ByteOutput {
 
     @Override
     public void raw(Bytes bytes) {
-        raw(bytes.unsafeArray(), 0, bytes.length());
+        reserve(bytes.length());
+        bytes.copyTo(array, length);
+        length += bytes.length();
     }
 
     /// Writes `count` bytes of `source`, starting at `offset`.

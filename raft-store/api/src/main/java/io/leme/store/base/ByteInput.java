@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 ///
 /// All methods throw [MalformedBytesException] when the input does not contain the requested value.
 public final class ByteInput {
-    private static final int MIN_SLICE_BYTES = 4096;
+    private static final int MIN_SLICE_BYTES = 512;
 
     /// A slice keeps at most this many times its own size on the heap.
     private static final long MAX_SLICE_WASTE = 2;

@@ -13,7 +13,7 @@ import java.util.Objects;
 /// An immutable byte string, ordered by unsigned bytes as etcd orders keys.
 ///
 /// Keys and values have no length limit of their own; the size of a whole request bounds them.
-public final class Bytes implements Comparable<Bytes> {
+public final class Bytes implements ByteSource, Comparable<Bytes> {
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
     private static final VarHandle LONG =
@@ -71,6 +71,7 @@ public final class Bytes implements Comparable<Bytes> {
         return output.toBytes();
     }
 
+    @Override
     public int length() {
         return length;
     }
@@ -97,6 +98,12 @@ public final class Bytes implements Comparable<Bytes> {
         return ByteBuffer.wrap(array, offset, length);
     }
 
+    @Override
+    public Bytes toBytes() {
+        return this;
+    }
+
+    @Override
     public void copyTo(byte[] target, int at) {
         System.arraycopy(array, offset, target, at, length);
     }

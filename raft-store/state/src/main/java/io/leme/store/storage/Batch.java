@@ -1,5 +1,6 @@
 package io.leme.store.storage;
 
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import java.nio.ByteBuffer;
 
@@ -7,6 +8,10 @@ import java.nio.ByteBuffer;
 /// thread, and written once.
 public interface Batch {
     void put(Table table, Bytes key, Bytes value);
+
+    default void put(Table table, Bytes key, ByteSource value) {
+        put(table, key, value.toBytes());
+    }
 
     /// Puts the remaining bytes of two buffers, which may be reused afterwards.
     default void put(Table table, ByteBuffer key, ByteBuffer value) {

@@ -1,5 +1,6 @@
 package io.leme.store.storage;
 
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import java.nio.ByteBuffer;
 import java.util.EnumMap;
@@ -24,16 +25,17 @@ public final class IndexedBatch implements Reader {
     private final Map<Table, Map<Bytes, Change>> changes = new EnumMap<>(Table.class);
 
     /// @param value null for a deletion
-    private record Change(@Nullable Bytes value) {}
+    private record Change(@Nullable ByteSource value) {
+        @Nullable Bytes bytes() {
+            return value == null ? null : value.toBytes();
+        }
+    }
 
     /// @param written the rows below the changes
     /// @param batch receives the changes with [#seal]
     public IndexedBatch(Reader written, Batch batch) {
         this.written = written;
         this.batch = batch;
-        for (Table table : Table.values()) {
-            changes.put(table, new HashMap<>());
-        }
     }
 
     /// Adds all changes to the batch. No changes may follow.
@@ -42,7 +44,7 @@ public final class IndexedBatch implements Reader {
                 (table, rows) -> rows.forEach((key, change) -> seal(table, key, change.value)));
     }
 
-    private void seal(Table table, Bytes key, @Nullable Bytes value) {
+    private void seal(Table table, Bytes key, @Nullable ByteSource value) {
         if (value == null) {
             batch.delete(table, key);
         } else {
@@ -50,8 +52,16 @@ public final class IndexedBatch implements Reader {
         }
     }
 
-    public void put(Table table, Bytes key, Bytes value) {
+    public void put(Table table, Bytes key, ByteSource value) {
         changesOf(table).put(key, new Change(value));
+    }
+
+    public void put(Table table, Bytes key, Bytes value) {
+        put(table, key, (ByteSource) value);
+    }
+
+    public void append(Table table, Bytes key, Bytes value) {
+        append(table, key, (ByteSource) value);
     }
 
     public void delete(Table table, Bytes key) {
@@ -59,14 +69,14 @@ public final class IndexedBatch implements Reader {
     }
 
     /// Puts a row that is not read before the batch is written.
-    public void append(Table table, Bytes key, Bytes value) {
+    public void append(Table table, Bytes key, ByteSource value) {
         batch.put(table, key, value);
     }
 
     @Override
     public @Nullable Bytes get(Table table, Bytes key) {
-        Change change = changesOf(table).get(key);
-        return change != null ? change.value : written.get(table, key);
+        Change change = changes.getOrDefault(table, Map.of()).get(key);
+        return change != null ? change.bytes() : written.get(table, key);
     }
 
     /// Iterates over the rows including the current changes. The caller must not change the table
@@ -118,7 +128,7 @@ public final class IndexedBatch implements Reader {
 
         @Override
         public @Nullable ByteBuffer value() {
-            Bytes value = Objects.requireNonNull(row).getValue().value;
+            Bytes value = Objects.requireNonNull(row).getValue().bytes();
             return value == null ? null : value.toBuffer();
         }
 
@@ -138,6 +148,6 @@ public final class IndexedBatch implements Reader {
     }
 
     private Map<Bytes, Change> changesOf(Table table) {
-        return Objects.requireNonNull(changes.get(table));
+        return changes.computeIfAbsent(table, _ -> new HashMap<>());
     }
 }

@@ -1,7 +1,9 @@
 package io.leme.store.mvcc.cache;
 
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
@@ -81,6 +83,16 @@ public final class LatestVersionCache {
         return row == null ? null : StoredVersion.of(row, tables);
     }
 
+    /// As [#get], but does not copy a large value that its event has too.
+    ///
+    /// @param stored the revisions whose events are in `tables`
+    public @Nullable StoredVersion getLazily(Bytes key, Reader tables, RevisionWindow stored) {
+        ByteBuffer row = large.get(key);
+        return row != null && stored.contains(StoredVersion.modOf(row.duplicate()))
+                ? StoredVersion.withValueInEvent(row, tables)
+                : get(key, tables);
+    }
+
     /// Caches what was read for a key that is not cached.
     ///
     /// @param row the row of the latest version, or [#NO_ROW]
@@ -89,7 +101,7 @@ public final class LatestVersionCache {
     }
 
     /// Called when the row of a key is written.
-    public void put(Bytes key, Bytes row) {
+    public void put(Bytes key, ByteSource row) {
         forgetValue(key);
         if (row.length() <= MAX_SMALL_ROW_BYTES) {
             large.remove(key);

@@ -1,5 +1,6 @@
 package io.leme.store.mvcc.cache;
 
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -83,7 +84,7 @@ final class RowCache {
 
     /// The cached row of `key`, valid until the cache changes, or null.
     @Nullable ByteBuffer get(Bytes key) {
-        int slot = find(key, key.longHash());
+        int slot = find(key);
         if (slot < 0) {
             return null;
         }
@@ -96,7 +97,7 @@ final class RowCache {
 
     /// Caches `row` for `key` and replaces the previous row. A row that does not fit into a chunk
     /// is not cached.
-    void put(Bytes key, Bytes row) {
+    void put(Bytes key, ByteSource row) {
         int needed = sizeFor(key, row);
         if (needed > chunkBytes || chunks.length == 0) {
             remove(key);
@@ -122,7 +123,7 @@ final class RowCache {
     }
 
     void remove(Bytes key) {
-        int slot = find(key, key.longHash());
+        int slot = find(key);
         if (slot >= 0) {
             slots[slot] = EMPTY;
             used--;
@@ -136,11 +137,13 @@ final class RowCache {
         head = 0;
     }
 
+    private int find(Bytes key) {
+        return used == 0 ? -1 : find(key, key.longHash());
+    }
+
     /// The slot of `key`, or a negative number if it is not cached.
     private int find(Bytes key, long hash) {
-        if (chunks.length == 0) {
-            return -1;
-        }
+
         int first = bucketOf(hash);
         for (int slot = first; slot < first + SLOTS_PER_BUCKET; slot++) {
             long slotValue = slots[slot];
@@ -223,7 +226,7 @@ final class RowCache {
         return position;
     }
 
-    private void write(long position, int size, Bytes key, Bytes row) {
+    private void write(long position, int size, Bytes key, ByteSource row) {
         byte[] chunk = chunkAt(position);
         int start = offsetOf(position);
         INT.set(chunk, start, size);
@@ -231,7 +234,7 @@ final class RowCache {
         INT.set(chunk, start + ROW_LENGTH_AT, row.length());
         int end = start + HEADER_BYTES;
         System.arraycopy(key.unsafeArray(), 0, chunk, end, key.length());
-        System.arraycopy(row.unsafeArray(), 0, chunk, end + key.length(), row.length());
+        row.copyTo(chunk, end + key.length());
     }
 
     /// Whether the chunk of the row was overwritten.
@@ -257,7 +260,7 @@ final class RowCache {
         return ((int) hash & (buckets - 1)) * SLOTS_PER_BUCKET;
     }
 
-    private static int sizeFor(Bytes key, Bytes row) {
+    private static int sizeFor(Bytes key, ByteSource row) {
         long bytes = (long) HEADER_BYTES + key.length() + row.length();
         long rounded = (bytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
         return (int) Math.min(rounded, Integer.MAX_VALUE);

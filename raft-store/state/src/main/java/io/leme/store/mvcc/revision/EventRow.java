@@ -4,6 +4,7 @@ import static io.leme.store.base.CountingOutput.varintSize;
 
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.Author;
@@ -54,25 +55,24 @@ public final class EventRow {
     }
 
     public static Bytes put(Bytes key, StoredVersion version) {
-        return put(key, version, null);
+        return put(key, version, null).toBytes();
     }
 
-    public static Bytes put(Bytes key, StoredVersion version, @Nullable Stamp stamp) {
+    /// Shares the value.
+    public static ByteSource put(Bytes key, StoredVersion version, @Nullable Stamp stamp) {
         var row =
                 begin(
                         stamp,
                         headerBytes(key)
                                 + varintSize(version.create())
                                 + varintSize(version.version())
-                                + varintSize(version.lease())
-                                + version.tailBytes());
+                                + varintSize(version.lease()));
         row.octet(version.hasSeparateValue() ? SEPARATE_PUT : PUT);
         row.sized(key);
         row.varint(version.create());
         row.varint(version.version());
         row.varint(version.lease());
-        version.writeTailTo(row);
-        return row.toBytes();
+        return version.withTail(row);
     }
 
     /// Size of the kind, and of the key with its length.

@@ -39,11 +39,10 @@ public final class PastRow {
     }
 
     private static Bytes row(int kind, StoredVersion version) {
-        var row = new ArrayOutput(1 + version.headerBytes() + version.tailBytes());
+        var row = new ArrayOutput(1 + version.headerBytes());
         row.octet(kind);
         version.writeHeaderTo(row);
-        version.writeTailTo(row);
-        return row.toBytes();
+        return version.withTail(row).toBytes();
     }
 
     /// Whether the value is in the event that created the version, and nowhere else.

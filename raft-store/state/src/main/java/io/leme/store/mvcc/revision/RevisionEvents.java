@@ -4,7 +4,7 @@ import java.util.List;
 
 /// The events of one revision, in the order of the operations that caused them. Never empty.
 ///
-/// @param lacksPrevious whether [Event#previous] was left out for a value in the [ValueTable]
+/// @param lacksPrevious whether [Event#previous] was left out for a large value
 public record RevisionEvents(long revision, List<Event> events, boolean lacksPrevious) {
     public RevisionEvents(long revision, List<Event> events) {
         this(revision, events, false);

@@ -9,6 +9,10 @@ import io.leme.store.error.StoreErrorException;
 /// @param compacted the revision of the last compaction, -1 before the first
 public record RevisionWindow(long current, long compacted) {
 
+    public boolean contains(long revision) {
+        return revision >= compacted && revision <= current;
+    }
+
     /// Checks the revision of a range request. 0 and below mean the latest revision (etcd:
     /// rangeKeys).
     public void requireReadable(long revision) {

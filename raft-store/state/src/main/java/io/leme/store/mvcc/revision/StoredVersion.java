@@ -4,6 +4,7 @@ import static io.leme.store.base.CountingOutput.varintSize;
 
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.storage.Reader;
@@ -41,15 +42,24 @@ public record StoredVersion(
         return stored instanceof SeparateValue;
     }
 
+    /// Whether [#value] never reads a row.
+    public boolean hasInlineValue() {
+        return stored instanceof StoredValue.Inline;
+    }
+
     public Bytes toRow() {
+        return toSharedRow().toBytes();
+    }
+
+    /// Does not copy the value.
+    public ByteSource toSharedRow() {
         boolean separate = hasSeparateValue();
-        var row = new ArrayOutput((separate ? 1 : 0) + headerBytes() + tailBytes());
+        var row = new ArrayOutput((separate ? 1 : 0) + headerBytes());
         if (separate) {
             row.octet(SEPARATE);
         }
         writeHeaderTo(row);
-        writeTailTo(row);
-        return row.toBytes();
+        return withTail(row);
     }
 
     /// Writes everything but the value.
@@ -69,17 +79,15 @@ public record StoredVersion(
                 + varintSize(lease);
     }
 
-    /// Writes the end of a row: the value, or the length of a separate one.
-    void writeTailTo(ArrayOutput row) {
+    /// Ends a row with the value, or with the length of a separate one.
+    ByteSource withTail(ArrayOutput head) {
         if (hasSeparateValue()) {
-            row.varint(valueBytes());
-        } else {
-            row.raw(value());
+            head.varint(valueBytes());
+            return head.toBytes();
         }
-    }
-
-    int tailBytes() {
-        return hasSeparateValue() ? varintSize(valueBytes()) : valueBytes();
+        return valueBytes() == 0
+                ? head.toBytes()
+                : new ByteSource.Concatenation(head.toBytes(), value());
     }
 
     /// @param rows from which a separate value is read when it is needed
@@ -91,6 +99,20 @@ public record StoredVersion(
     public static StoredVersion of(ByteBuffer row, Reader rows) {
         boolean separate = isSeparate(row);
         return read(header(row), separate, rows);
+    }
+
+    /// Decodes a row of version 1 without its value.
+    ///
+    /// @param rows must have the event of the version for as long as the value may be needed
+    public static StoredVersion withValueInEvent(ByteBuffer row, Reader rows) {
+        var input = new ByteInput(row);
+        long mod = input.varint();
+        long sub = input.varint();
+        long create = input.varint();
+        long version = input.varint();
+        long lease = input.varint();
+        var value = new StoredValue.InEvent(rows, mod, sub, input.remaining());
+        return new StoredVersion(mod, sub, create, version, lease, value);
     }
 
     /// Decodes a header, and the end of the row after it.

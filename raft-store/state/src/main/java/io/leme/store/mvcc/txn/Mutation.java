@@ -1,5 +1,6 @@
 package io.leme.store.mvcc.txn;
 
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.lease.LeaseTable;
@@ -143,9 +144,16 @@ final class Mutation {
         }
     }
 
-    /// Leaves the previous values of other keys out of events if they are in the [ValueTable].
+    /// Leaves the previous values of other keys out of events if they would have to be read.
     void readPreviousValuesOf(Predicate<Bytes> wanted) {
         needsPrevious = wanted;
+    }
+
+    /// The current version of `key`, for a caller that does not need its value.
+    @Nullable StoredVersion toReplace(Bytes key) {
+        return needsPrevious.test(key)
+                ? latest.get(key, rows)
+                : latest.getLazily(key, rows, stored);
     }
 
     /// Puts `key`. `current` is its current version, or null if the key does not exist.
@@ -162,7 +170,7 @@ final class Mutation {
         } else {
             keepPast(key, current);
         }
-        Bytes row = next.toRow();
+        ByteSource row = next.toSharedRow();
         rows.put(Table.LIVE, key, row);
         latest.put(key, row);
         counter.sizes().written(key, value.length());
@@ -193,7 +201,7 @@ final class Mutation {
     private Optional<VersionedKeyValue> previous(Bytes key, @Nullable StoredVersion current) {
         boolean untouched = current != null && current.mod() < revision;
         StoredVersion before = untouched ? current : before(key);
-        if (before != null && before.hasSeparateValue() && !needsPrevious.test(key)) {
+        if (before != null && !before.hasInlineValue() && !needsPrevious.test(key)) {
             lacksPrevious = true;
             return Optional.empty();
         }
@@ -215,7 +223,7 @@ final class Mutation {
     /// Events of the entry that is being applied cannot be read before it is written, and those
     /// below the compact revision may already be removed.
     private boolean isEventStored(StoredVersion version) {
-        return version.mod() >= stored.compacted() && version.mod() <= stored.current();
+        return stored.contains(version.mod());
     }
 
     private void moveLease(Bytes key, long from, long to) {

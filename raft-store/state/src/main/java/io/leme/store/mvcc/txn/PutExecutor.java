@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// Executes a put, alone or as an operation of a transaction.
 record PutExecutor(KeyReader keys, Mutation mutation) {
     Result.PutDone run(Put put) {
-        StoredVersion current = keys.latest(put.key());
+        StoredVersion current =
+                put.prevKv() || put.ignoreValue()
+                        ? keys.latest(put.key())
+                        : mutation.toReplace(put.key());
         StoredVersion kept = put.ignoreValue() || put.ignoreLease() ? kept(put, current) : current;
 
         Bytes value = put.ignoreValue() && kept != null ? kept.value() : put.value();

@@ -1,5 +1,6 @@
 package io.leme.store.storage.memtable;
 
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.storage.Table;
 import java.lang.invoke.MethodHandles;
@@ -137,7 +138,7 @@ final class MemTable {
     /// Adds a row, which becomes visible with the next [#publish].
     ///
     /// @param value null for a deletion
-    void add(Table table, Bytes key, @Nullable Bytes value) {
+    void add(Table table, Bytes key, @Nullable ByteSource value) {
         int hash = hash(table, key);
         int[] numbers = index;
         boolean first = true;
@@ -177,7 +178,7 @@ final class MemTable {
         return lastRow;
     }
 
-    private int store(Bytes key, @Nullable Bytes value) {
+    private int store(Bytes key, @Nullable ByteSource value) {
         int valueBytes = value == null ? 0 : value.length();
         int size = Math.addExact(HEADER_BYTES, Math.addExact(key.length(), valueBytes));
         if (chunkUsed + (long) size > CHUNK_BYTES) {

@@ -1,5 +1,6 @@
 package io.leme.store.storage.memtable;
 
+import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.storage.Backend;
@@ -452,10 +453,15 @@ public final class MemTableBackend implements Backend {
 
         /// @param value null for a deletion
         /// @param until null unless a range is deleted
-        record Change(Table table, Bytes key, @Nullable Bytes value, @Nullable Bytes until) {}
+        record Change(Table table, Bytes key, @Nullable ByteSource value, @Nullable Bytes until) {}
 
         @Override
         public void put(Table table, Bytes key, Bytes value) {
+            put(table, key, (ByteSource) value);
+        }
+
+        @Override
+        public void put(Table table, Bytes key, ByteSource value) {
             changes.add(new Change(table, key, value, null));
         }
 
