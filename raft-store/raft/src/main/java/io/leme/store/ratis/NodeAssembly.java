@@ -238,7 +238,7 @@ final class NodeAssembly {
         var batcher =
                 new EnvelopeBatcher(
                         this::memberCount,
-                        new LocalAppend(server.division(), ticker)::append,
+                        new LocalAppend(server.division())::append,
                         RatisLog.USUAL_ENVELOPE_BYTES,
                         ticker,
                         retry ->

@@ -37,6 +37,7 @@ import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.impl.CacheEviction;
+import org.apache.ratis.server.impl.ClientCaches;
 import org.apache.ratis.server.impl.CommitIndex;
 import org.apache.ratis.server.impl.ConfigurationWrites;
 import org.apache.ratis.server.impl.ElectionTimers;
@@ -148,6 +149,7 @@ final class RatisServer implements AutoCloseable {
     void start(FollowerObserver observer, AppliedMarker marker, Ticker ticker) throws IOException {
         try {
             InlineReplyExecutor.install(division);
+            ClientCaches.disable(division);
             ConfigurationWrites.serialize(division);
             PauseMonitor.logOnly(server);
             TransferControl.disableTimeouts(division);

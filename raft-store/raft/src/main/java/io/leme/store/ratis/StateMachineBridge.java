@@ -26,11 +26,13 @@ import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.TransactionContexts;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -161,11 +163,16 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
         return context;
     }
 
+    @Override
+    public TransactionContext startTransaction(RaftClientRequest request) {
+        return TransactionContexts.of(request, this);
+    }
+
     /// Called before a follower appends the entry.
     @Override
     public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
         events.appending(entry.getStateMachineLogEntry().getLogData().size());
-        return super.startTransaction(entry, role);
+        return TransactionContexts.of(role, this, entry);
     }
 
     @Override

@@ -1,9 +1,7 @@
 package io.leme.store.ratis.append;
 
-import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
@@ -16,27 +14,22 @@ import org.jspecify.annotations.Nullable;
 /// Appends entries to the log of this member, which must lead. Calls Ratis' division directly:
 /// through the server's client API every entry would pass two more threads.
 public final class LocalAppend {
-    /// Ratis keeps some state for each client id as long as the id is in use, so it is replaced.
-    private static final Duration CLIENT_ID_LIFETIME = Duration.ofHours(1);
 
     private final RaftServer.Division division;
     private final RaftClientAsynchronousProtocol log;
-    private final Ticker ticker;
     private final AtomicLong calls = new AtomicLong();
-    private volatile ClientIdentity client;
+    private final ClientId client = ClientId.randomId();
 
-    public LocalAppend(RaftServer.Division division, Ticker ticker) {
+    public LocalAppend(RaftServer.Division division) {
         this.division = division;
         this.log = (RaftClientAsynchronousProtocol) division;
-        this.ticker = ticker;
-        client = new ClientIdentity(ClientId.randomId(), ticker.nanos());
     }
 
     public CompletableFuture<Outcome> append(byte[] bytes) {
         ProposedEntry entry = new ProposedEntry(bytes);
         RaftClientRequest request =
                 RaftClientRequest.newBuilder()
-                        .setClientId(clientId())
+                        .setClientId(client)
                         .setServerId(division.getId())
                         .setGroupId(division.getMemberId().getGroupId())
                         .setCallId(calls.incrementAndGet())
@@ -60,16 +53,4 @@ public final class LocalAppend {
         String why = cause == null ? "no reason given" : cause.getClass().getSimpleName();
         return entry.mayBeAppended() ? new Outcome.Unknown(why) : new Outcome.NotAppended(why);
     }
-
-    private ClientId clientId() {
-        ClientIdentity known = client;
-        long now = ticker.nanos();
-        if (now - known.createdNanos() > CLIENT_ID_LIFETIME.toNanos()) {
-            known = new ClientIdentity(ClientId.randomId(), now);
-            client = known;
-        }
-        return known.id();
-    }
-
-    private record ClientIdentity(ClientId id, long createdNanos) {}
 }

@@ -11,7 +11,6 @@ import org.apache.ratis.server.RaftServerConfigKeys.LeaderElection;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Notification;
 import org.apache.ratis.server.RaftServerConfigKeys.Read;
-import org.apache.ratis.server.RaftServerConfigKeys.RetryCache;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
 import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.server.RaftServerConfigKeys.Write;
@@ -31,9 +30,6 @@ public final class RatisProperties {
                     Map.entry(RaftServerConfigKeys.STAGING_TIMEOUT_KEY, "60s"),
                     // A member on a full disk must start, because only it can free space.
                     Map.entry(RaftServerConfigKeys.STORAGE_FREE_SPACE_MIN_KEY, "0"),
-                    // No call is ever repeated, and this cache has an entry for each of the log.
-                    Map.entry(RetryCache.EXPIRY_TIME_KEY, "0s"),
-                    Map.entry(RetryCache.STATISTICS_EXPIRY_TIME_KEY, "1s"),
                     Map.entry(Write.ELEMENT_LIMIT_KEY, "512"),
                     Map.entry(
                             Write.BYTE_LIMIT_KEY,

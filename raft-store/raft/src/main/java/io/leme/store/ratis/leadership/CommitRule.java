@@ -53,6 +53,9 @@ final class CommitRule {
         }
         // Ratis applies only entries that are on this member's own disk.
         long flushed = log.getFlushIndex();
+        if (flushed <= committed) {
+            return true;
+        }
         long index =
                 Math.min(
                         flushed,
@@ -112,7 +115,12 @@ final class CommitRule {
 
     /// The last entry that more than half of the voters have.
     static long onMajority(Collection<RaftPeer> voters, ToLongFunction<RaftPeerId> last) {
-        long[] indexes = voters.stream().map(RaftPeer::getId).mapToLong(last).sorted().toArray();
+        long[] indexes = new long[voters.size()];
+        int count = 0;
+        for (RaftPeer voter : voters) {
+            indexes[count++] = last.applyAsLong(voter.getId());
+        }
+        Arrays.sort(indexes);
         return indexes.length == 0 ? RaftLog.INVALID_LOG_INDEX : indexes[(indexes.length - 1) / 2];
     }
 
@@ -120,10 +128,11 @@ final class CommitRule {
     /// log before it can be read, so that the last ones may be missing here although they are on
     /// disk. One of them may change the members, and Ratis has to commit it.
     static boolean arePlain(LogEntryHeader[] entries, long count) {
-        return entries.length == count
-                && Arrays.stream(entries)
-                        .allMatch(entry ->
-                                entry.getLogEntryBodyCase()
-                                        == LogEntryBodyCase.STATEMACHINELOGENTRY);
+        for (LogEntryHeader entry : entries) {
+            if (entry.getLogEntryBodyCase() != LogEntryBodyCase.STATEMACHINELOGENTRY) {
+                return false;
+            }
+        }
+        return entries.length == count;
     }
 }

@@ -12,6 +12,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
 
 /// Ratis' leader state, with every reply of a follower also passed to [FollowerObserver], and with
 /// corrected flags for new members ([InitializingFlag]).
@@ -20,6 +21,10 @@ final class ObservedLeaderState implements LeaderState {
     private final LeaderState delegate;
     private final LeaderTerm term;
     private final FollowerObserver observer;
+
+    /// A message of Ratis, for its sender, recipient and term. An instance serves one appender,
+    /// whose lock guards this.
+    private @Nullable AppendEntriesRequestProto knownTemplate;
 
     ObservedLeaderState(
             RaftServer.Division division,
@@ -60,21 +65,41 @@ final class ObservedLeaderState implements LeaderState {
         delegate.restart(appender);
     }
 
+    /// Leaves out the addresses and commit indexes of all members, which Ratis adds for its
+    /// clients.
     @Override
     public AppendEntriesRequestProto newAppendEntriesRequestProto(
-            FollowerInfo follower, List<LogEntryProto> entries, TermIndex previous, long callId) {
-        boolean initializing = InitializingFlag.isSet(division, delegate, follower);
-        AppendEntriesRequestProto request =
-                delegate.newAppendEntriesRequestProto(follower, entries, previous, callId);
-        AppendEntriesRequestProto corrected =
-                initializing && !request.getInitializing()
-                        ? request.toBuilder().setInitializing(true).build()
-                        : request;
+            FollowerInfo follower,
+            List<LogEntryProto> entries,
+            @Nullable TermIndex previous,
+            long callId) {
+        boolean initializing =
+                InitializingFlag.isSet(division, delegate, follower)
+                        || delegate.isFollowerBootstrapping(follower);
+        AppendEntriesRequestProto template = knownTemplate;
+        if (template == null) {
+            template = delegate.newAppendEntriesRequestProto(follower, List.of(), null, callId);
+            knownTemplate = template;
+        }
+        // The follower's log is known to match only this far.
+        long checked = (previous == null ? 0 : previous.getIndex()) + entries.size();
+        var builder =
+                AppendEntriesRequestProto.newBuilder()
+                        .setServerRequest(template.getServerRequest().toBuilder().setCallId(callId))
+                        .setLeaderTerm(template.getLeaderTerm())
+                        .setLeaderCommit(
+                                Math.min(division.getRaftLog().getLastCommittedIndex(), checked))
+                        .setInitializing(initializing)
+                        .addAllEntries(entries);
+        if (previous != null) {
+            builder.setPreviousLog(previous.toProto());
+        }
+        AppendEntriesRequestProto request = builder.build();
         if (!entries.isEmpty()) {
             CommitRule.sendFlushNotices(division, term);
         }
-        observer.roundTrips().sending(term, follower.getId(), corrected);
-        return corrected;
+        observer.roundTrips().sending(term, follower.getId(), request);
+        return request;
     }
 
     @Override
@@ -91,7 +116,9 @@ final class ObservedLeaderState implements LeaderState {
     public void onFollowerCommitIndex(FollowerInfo follower, long commitIndex) {
         // Ratis would also wake all appenders and the callers that wait for followers to commit, of
         // which there are none.
-        var _ = follower.updateCommitIndex(commitIndex);
+        if (commitIndex > follower.getCommitIndex()) {
+            var _ = follower.updateCommitIndex(commitIndex);
+        }
     }
 
     @Override

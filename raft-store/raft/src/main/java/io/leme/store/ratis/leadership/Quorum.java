@@ -37,7 +37,10 @@ final class Quorum {
     }
 
     private static boolean isMajority(Collection<RaftPeer> voters, Predicate<RaftPeerId> counts) {
-        long agreeing = voters.stream().filter(voter -> counts.test(voter.getId())).count();
+        int agreeing = 0;
+        for (RaftPeer voter : voters) {
+            agreeing += counts.test(voter.getId()) ? 1 : 0;
+        }
         return 2 * agreeing > voters.size();
     }
 }

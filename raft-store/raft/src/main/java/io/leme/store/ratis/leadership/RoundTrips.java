@@ -56,15 +56,12 @@ public final class RoundTrips {
     }
 
     void replied(RaftPeerId follower, AppendEntriesReplyProto reply) {
-        counts(follower)
-                .ifPresent(peer -> {
-                    Heartbeat sent = inFlight.get(follower);
-                    if (sent != null
-                            && sent.callId == reply.getServerReply().getCallId()
-                            && inFlight.remove(follower, sent)) {
-                        peer.roundTrip(ticker.nanos() - sent.sentNanos);
-                    }
-                });
+        Heartbeat sent = inFlight.get(follower);
+        if (sent != null
+                && sent.callId == reply.getServerReply().getCallId()
+                && inFlight.remove(follower, sent)) {
+            counts(follower).ifPresent(peer -> peer.roundTrip(ticker.nanos() - sent.sentNanos));
+        }
     }
 
     private boolean isSilent(LeaderTerm term, RaftPeerId follower) {

@@ -58,7 +58,7 @@ final class AppendRequests {
     }
 
     private static List<LogEntryProto> read(RaftLog log, long first) throws RaftLogIOException {
-        List<LogEntryProto> entries = new ArrayList<>();
+        List<LogEntryProto> entries = new ArrayList<>(1);
         long end = Math.min(log.getNextIndex(), first + MAX_ENTRIES);
         long bytes = 0;
         for (long index = first; index < end; index++) {

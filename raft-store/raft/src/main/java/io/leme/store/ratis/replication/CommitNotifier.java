@@ -33,10 +33,15 @@ public final class CommitNotifier {
         flushes.onReply(reply -> delay.setIdle(NoticeDemand.saysIdle(reply)));
     }
 
+    /// Whether a flush notice has taken the place of the commit notice for this entry.
+    boolean hasFlushed(long index) {
+        return index <= flushedIndex;
+    }
+
     /// @param entry one that the follower has acknowledged
     /// @return false when the follower cannot be told
     boolean committed(LogPosition entry) {
-        return entry.index() <= flushedIndex || send(commits, entry);
+        return send(commits, entry);
     }
 
     void flushed(LogPosition entry) {

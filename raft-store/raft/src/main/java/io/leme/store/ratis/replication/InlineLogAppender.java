@@ -23,6 +23,7 @@ import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.raftlog.segmented.EntryCache;
+import org.apache.ratis.server.raftlog.segmented.LogEnd;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +117,11 @@ public final class InlineLogAppender extends LogAppenderBase {
                 && (progress.remedy() != Remedy.NONE
                         || (!UnneededSnapshot.isLogEnough(getRaftLog(), getFollower())
                                 && super.shouldInstallSnapshot(hasSnapshot)));
+    }
+
+    @Override
+    public boolean hasAppendEntries() {
+        return getFollower().getNextIndex() < LogEnd.nextIndex(getRaftLog());
     }
 
     @Override
@@ -343,7 +349,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         long next = follower.getNextIndex();
         return progress.remedy() == Remedy.NONE
                 && next > getRaftLog().getStartIndex()
-                && getRaftLog().getNextIndex() - next <= MAX_ENTRIES_BEHIND
+                && LogEnd.nextIndex(getRaftLog()) - next <= MAX_ENTRIES_BEHIND
                 && EntryCache.contains(getRaftLog(), next)
                 && !getLeaderState().isFollowerBootstrapping(follower);
     }
@@ -353,7 +359,9 @@ public final class InlineLogAppender extends LogAppenderBase {
     public void sendCommitIndex() {
         FollowerInfo follower = getFollower();
         long committed = Math.min(follower.getMatchIndex(), getRaftLog().getLastCommittedIndex());
-        if (committed <= follower.getCommitIndex() || hasAppendEntries()) {
+        if (committed <= follower.getCommitIndex()
+                || notices.hasFlushed(committed)
+                || hasAppendEntries()) {
             return;
         }
         TermIndex entry = getRaftLog().getTermIndex(committed);

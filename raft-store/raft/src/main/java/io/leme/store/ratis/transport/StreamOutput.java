@@ -61,7 +61,7 @@ final class StreamOutput {
         int size = message.size();
         ByteBuf bytes = context.alloc().ioBuffer(MessageReader.PREFIX_BYTES + size);
         bytes.writeByte(0).writeInt(size);
-        message.writeTo(bytes.nioBuffer(MessageReader.PREFIX_BYTES, size));
+        message.writeTo(bytes.internalNioBuffer(MessageReader.PREFIX_BYTES, size));
         bytes.writerIndex(MessageReader.PREFIX_BYTES + size);
         ChannelPromise written = countedPromise(size).addListener(_ -> done.run());
         var _ = encoder.writeData(context, stream.id(), bytes, 0, false, written);

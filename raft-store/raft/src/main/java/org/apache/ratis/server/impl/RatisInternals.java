@@ -17,6 +17,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
@@ -24,6 +28,9 @@ import org.apache.ratis.server.raftlog.segmented.LogSegmentStartEnd;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.statemachine.impl.TransactionContextImpl;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.DataBlockingQueue;
@@ -55,6 +62,12 @@ public final class RatisInternals {
     static final PrivateField SERVER_EXECUTOR =
             field(RaftServerImpl.class, "serverExecutor", ExecutorService.class);
 
+    static final PrivateField RETRY_CACHE =
+            field(RaftServerImpl.class, "retryCache", RetryCacheImpl.class);
+    static final PrivateField WRITE_INDEXES =
+            field(RaftServerImpl.class, "writeIndexCache", WriteIndexCache.class);
+    static final PrivateField COMMIT_INFOS =
+            field(RaftServerImpl.class, "commitInfoCache", CommitInfoCache.class);
     static final PrivateField ROLE = field(RaftServerImpl.class, "role", RoleInfo.class);
 
     static final PrivateField DIVISION_PROPERTIES =
@@ -160,6 +173,23 @@ public final class RatisInternals {
     public static final PrivateField FILE_BUFFER =
             field(SEGMENT_FILE.type(), "writeBuffer", ByteBuffer.class);
 
+    static final MethodHandle NEW_CONTEXT =
+            constructor(
+                    TransactionContextImpl.class,
+                    RaftPeerRole.class,
+                    StateMachine.class,
+                    LogEntryProto.class);
+
+    static final MethodHandle NEW_LEADER_CONTEXT =
+            constructor(
+                    TransactionContextImpl.class,
+                    RaftClientRequest.class,
+                    StateMachine.class,
+                    StateMachineLogEntryProto.class,
+                    ByteString.class,
+                    ByteString.class,
+                    Object.class);
+
     private RatisInternals() {}
 
     /// @throws IllegalStateException when Ratis has another version, or lacks a member
@@ -235,6 +265,17 @@ public final class RatisInternals {
                     .findVirtual(owner, name, type);
         } catch (ReflectiveOperationException | IllegalArgumentException otherVersion) {
             addMissing(owner, name);
+            return MethodHandles.empty(type);
+        }
+    }
+
+    private static MethodHandle constructor(Class<?> owner, Class<?>... parameters) {
+        MethodType type = MethodType.methodType(void.class, parameters);
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+                    .findConstructor(owner, type);
+        } catch (ReflectiveOperationException otherVersion) {
+            addMissing(owner, "<init>");
             return MethodHandles.empty(type);
         }
     }

@@ -1,0 +1,19 @@
+package org.apache.ratis.server.raftlog.segmented;
+
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+
+/// Finds the end of the log, which a leader needs a dozen times for each entry. Ratis 3.3.0 takes a
+/// lock and searches the open segment twice.
+///
+/// Threads: any.
+public final class LogEnd {
+    private LogEnd() {}
+
+    /// As [RaftLog#getNextIndex].
+    public static long nextIndex(RaftLog log) {
+        LogSegment open = ((SegmentedRaftLog) log).getRaftLogCache().getOpenSegment();
+        TermIndex last = open == null ? null : open.getLastTermIndex();
+        return last == null ? log.getNextIndex() : last.getIndex() + 1;
+    }
+}
