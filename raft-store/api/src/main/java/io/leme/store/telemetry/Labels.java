@@ -17,8 +17,12 @@ public record Labels(String text) {
         return new Labels(text.isEmpty() ? more : text + "," + more);
     }
 
+    StringBuilder appendTo(StringBuilder page) {
+        return text.isEmpty() ? page : page.append('{').append(text).append('}');
+    }
+
     @Override
     public String toString() {
-        return text.isEmpty() ? "" : "{" + text + "}";
+        return appendTo(new StringBuilder()).toString();
     }
 }

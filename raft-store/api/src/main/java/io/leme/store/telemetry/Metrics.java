@@ -41,6 +41,9 @@ public final class Metrics {
 
     private final Queue<MetricFamily> families = new ConcurrentLinkedQueue<>();
 
+    /// The length of the last scrape, by which the next one sizes its buffer.
+    private volatile int pageLength;
+
     public Metrics() {
         ProcessMetric.all().forEach(this::observe);
         counter(
@@ -141,8 +144,10 @@ public final class Metrics {
 
     /// All metrics in Prometheus' text format.
     public String scrape() {
-        StringBuilder page = new StringBuilder(registry.scrape());
+        StringBuilder page =
+                new StringBuilder(pageLength + pageLength / 16).append(registry.scrape());
         families.forEach(family -> family.writeTo(page));
+        pageLength = page.length();
         return page.toString();
     }
 
@@ -185,7 +190,7 @@ public final class Metrics {
         }
 
         private static void line(StringBuilder page, String name, Labels labels, double value) {
-            page.append(name).append(labels).append(' ').append(value).append('\n');
+            labels.appendTo(page.append(name)).append(' ').append(value).append('\n');
         }
 
         /// @param type Prometheus' type: `counter` or `gauge`

@@ -185,6 +185,7 @@ public final class CallMetrics implements ServerInterceptor {
     /// Threads: any.
     private final class HandledCalls {
         private final Map<Status.Code, LongAdder> counts = new EnumMap<>(Status.Code.class);
+        private final Map<Status.Code, Labels> labels = new ConcurrentHashMap<>();
         private final String type;
         private final String service;
         private final String method;
@@ -208,7 +209,8 @@ public final class CallMetrics implements ServerInterceptor {
         }
 
         void addTo(Map<Labels, Number> series) {
-            counts.forEach((code, count) -> series.put(labels(code), count.doubleValue()));
+            counts.forEach((code, count) ->
+                    series.put(labels.computeIfAbsent(code, this::labels), count.sum()));
         }
 
         private Labels labels(Status.Code code) {
