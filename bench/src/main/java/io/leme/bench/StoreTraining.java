@@ -10,6 +10,10 @@ import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
 import io.leme.bench.load.WatchLoad;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.SnapshotRequest;
 import java.time.Duration;
 import java.util.List;
 
@@ -31,6 +35,7 @@ record StoreTraining(LoadCommands options) {
     private static final int MAX_STEPS = 100;
     private static final Phases STEP = new Phases(Duration.ZERO, Duration.ofMillis(500));
 
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int BYTES_OF_VALUES = 1_000_000;
     private static final int KEYS_PER_LIST = 10;
     private static final int READS_IN_FLIGHT = 8;
@@ -46,8 +51,24 @@ record StoreTraining(LoadCommands options) {
             }
             // The first member may have led from the start, and has then not taken over yet.
             leadership.moveTo(0);
+            compactAndSave(connections);
         }
         return 0;
+    }
+
+    private static void compactAndSave(Connections connections) {
+        var compaction =
+                CompactionRequest.newBuilder()
+                        .setRevision(connections.revision(TIMEOUT) * 3 / 4)
+                        .setPhysical(true);
+        var _ =
+                KVGrpc.newBlockingStub(connections.get(0))
+                        .withDeadlineAfter(TIMEOUT)
+                        .compact(compaction.build());
+        MaintenanceGrpc.newBlockingStub(connections.get(0))
+                .withDeadlineAfter(TIMEOUT)
+                .snapshot(SnapshotRequest.getDefaultInstance())
+                .forEachRemaining(_ -> {});
     }
 
     private void load(Connections connections) throws InterruptedException {
