@@ -8,6 +8,7 @@ import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
+import io.leme.store.command.TxnOperation;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreErrorException;
@@ -170,8 +171,16 @@ public final class KeyValueOperations {
 
     /// A nested transaction counts as a write, as in etcd.
     private static boolean isReadOnly(Transaction txn) {
-        return txn.success().stream().allMatch(Range.class::isInstance)
-                && txn.failure().stream().allMatch(Range.class::isInstance);
+        return areRanges(txn.success()) && areRanges(txn.failure());
+    }
+
+    private static boolean areRanges(List<TxnOperation> operations) {
+        for (TxnOperation operation : operations) {
+            if (!(operation instanceof Range)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// @param physical whether to wait until this member has deleted the compacted revisions from

@@ -237,7 +237,10 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         } finally {
             lock.unlock();
         }
-        List<Executor> executors = entry.proposals.stream().map(Proposal::executor).toList();
+        List<Executor> executors = new ArrayList<>(results.size());
+        for (Proposal proposal : entry.proposals) {
+            executors.add(proposal.executor());
+        }
         completions.runOnEach(
                 executors,
                 executor -> {

@@ -35,7 +35,11 @@ final class InFlightEntry {
     InFlightEntry(long sequence, List<Proposal> proposals, long leftNanos) {
         this.sequence = sequence;
         this.proposals = proposals;
-        this.bytes = proposals.stream().mapToLong(Proposal::bytes).sum();
+        long total = 0;
+        for (Proposal proposal : proposals) {
+            total += proposal.bytes();
+        }
+        this.bytes = total;
         this.leftNanos = leftNanos;
     }
 

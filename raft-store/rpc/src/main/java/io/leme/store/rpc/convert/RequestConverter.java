@@ -106,8 +106,12 @@ public final class RequestConverter {
     }
 
     public static Transaction txn(TxnRequest request) {
+        var compares = new TxnCompare[request.getCompareCount()];
+        for (int i = 0; i < compares.length; i++) {
+            compares[i] = compare(request.getCompare(i));
+        }
         return new Transaction(
-                request.getCompareList().stream().map(RequestConverter::compare).toList(),
+                List.of(compares),
                 operations(request.getSuccessList()),
                 operations(request.getFailureList()));
     }
@@ -117,16 +121,25 @@ public final class RequestConverter {
     /// on old state; here it is linearizable.
     public static boolean isSerializable(TxnRequest request) {
         return request.getSuccessCount() + request.getFailureCount() > 0
-                && request.getSuccessList().stream().allMatch(RequestConverter::isSerializable)
-                && request.getFailureList().stream().allMatch(RequestConverter::isSerializable);
+                && areSerializable(request.getSuccessList())
+                && areSerializable(request.getFailureList());
     }
 
-    private static boolean isSerializable(RequestOp operation) {
-        return operation.hasRequestRange() && operation.getRequestRange().getSerializable();
+    private static boolean areSerializable(List<RequestOp> operations) {
+        for (RequestOp operation : operations) {
+            if (!operation.getRequestRange().getSerializable()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static List<TxnOperation> operations(List<RequestOp> operations) {
-        return operations.stream().map(RequestConverter::operation).toList();
+        var converted = new TxnOperation[operations.size()];
+        for (int i = 0; i < converted.length; i++) {
+            converted[i] = operation(operations.get(i));
+        }
+        return List.of(converted);
     }
 
     private static TxnOperation operation(RequestOp operation) {
