@@ -31,6 +31,7 @@ public final class LemeClientBuilder {
     private @Nullable UserPassword user;
     private @Nullable CallObserver observer;
     private ByteSequence namespace = ByteSequence.empty();
+    private int requestConnections;
     private boolean environmentRead;
 
     LemeClientBuilder() {}
@@ -134,6 +135,15 @@ public final class LemeClientBuilder {
         return this;
     }
 
+    /// Opens several connections to each member in use: one for watches, one for reads of key
+    /// ranges, and this many that other requests take in turn. A small response then does not wait
+    /// behind large ones, and several network threads share the work. With 0, the default, all
+    /// calls share one connection.
+    public LemeClientBuilder separateConnections(int forRequests) {
+        requestConnections = forRequests;
+        return this;
+    }
+
     /// Builds the client. It connects when it is first used.
     ///
     /// @throws IllegalArgumentException if there is no endpoint, or TLS files can't be read
@@ -157,7 +167,8 @@ public final class LemeClientBuilder {
                         executor,
                         user,
                         observer,
-                        namespace),
+                        namespace,
+                        requestConnections),
                 nanoTime);
     }
 }

@@ -35,6 +35,10 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
     /// For each watch of the store, which keeps further events in its history.
     private static final long WATCH_BUFFER_BYTES = 2 << 20;
 
+    /// One thread at each end serves a connection, which would bound the rate on many processors.
+    private static final int REQUEST_CONNECTIONS =
+            Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+
     /// For the other members after the first has answered.
     private static final long STATUS_WAIT_MILLIS = 3000;
 
@@ -55,6 +59,7 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
                 LemeClient.builder()
                         .endpoints(access.endpoints().toArray(String[]::new))
                         .policy(EndpointPolicy.STICKY)
+                        .separateConnections(REQUEST_CONNECTIONS)
                         .watchBufferBytes(WATCH_BUFFER_BYTES)
                         .userAgent("leme-gateway");
         boolean secure = access.endpoints().stream().anyMatch(each -> each.startsWith("https:"));

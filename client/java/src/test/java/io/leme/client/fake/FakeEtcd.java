@@ -2,10 +2,12 @@ package io.leme.client.fake;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 
+import io.grpc.Attributes;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerTransportFilter;
 import io.grpc.Status;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.grpc.netty.NettyServerBuilder;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// One member of a fake cluster, which listens on loopback, or serves this JVM without a network.
 public final class FakeEtcd implements AutoCloseable {
@@ -32,6 +35,7 @@ public final class FakeEtcd implements AutoCloseable {
     private final FakeProbes probes = new FakeProbes();
     private final FakeWatch watch;
     private final FakeLease lease;
+    private final AtomicInteger connections = new AtomicInteger();
     private Server server;
     private int port;
     private volatile long clusterId = 1;
@@ -88,6 +92,14 @@ public final class FakeEtcd implements AutoCloseable {
                 .addService(watch)
                 .addService(lease)
                 .addService(new FakeMaintenance(store, faults))
+                .addTransportFilter(
+                        new ServerTransportFilter() {
+                            @Override
+                            public Attributes transportReady(Attributes transport) {
+                                connections.incrementAndGet();
+                                return transport;
+                            }
+                        })
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .build();
     }
@@ -115,6 +127,10 @@ public final class FakeEtcd implements AutoCloseable {
 
     public String endpoint() {
         return inProcessName.isEmpty() ? "http://127.0.0.1:" + port : "in-process:" + inProcessName;
+    }
+
+    public int acceptedConnections() {
+        return connections.get();
     }
 
     public Faults faults() {

@@ -22,14 +22,23 @@ import io.leme.client.config.TlsMaterial;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the gRPC channels of one client, with its TLS and keepalive settings.
 final class ChannelFactory implements AutoCloseable {
+    /// This is the default of gRPC.
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
+
+    /// Ranges may be rare, and a firewall may silently drop a connection without calls or pings.
+    private static final Duration RANGES_IDLE_TIMEOUT = Duration.ofMinutes(1);
+
     private final ClientSettings settings;
     private final ClusterPin pin;
     private final @Nullable ReloadingTlsCredentials tlsCredentials;
@@ -64,13 +73,23 @@ final class ChannelFactory implements AutoCloseable {
         }
     }
 
+    EndpointChannel.Lanes lanes(Endpoint endpoint, OpenCalls calls) {
+        Supplier<ManagedChannel> next = () -> channel(endpoint, calls, IDLE_TIMEOUT);
+        return settings.requestConnections() == 0
+                ? EndpointChannel.Lanes.shared(next.get())
+                : new EndpointChannel.Lanes(
+                        Stream.generate(next).limit(settings.requestConnections()).toList(),
+                        channel(endpoint, calls, RANGES_IDLE_TIMEOUT),
+                        next.get());
+    }
+
     /// Does not limit the size of responses, as etcd's own client: the limit of the request bounds
     /// them.
-    ManagedChannel channel(Endpoint endpoint, OpenCalls calls) {
+    private ManagedChannel channel(Endpoint endpoint, OpenCalls calls, Duration idleTimeout) {
         List<ClientInterceptor> interceptors = interceptors(endpoint, calls);
         return endpoint.security() == Endpoint.Security.IN_PROCESS
                 ? inProcess(endpoint, interceptors)
-                : overNetwork(endpoint, interceptors);
+                : overNetwork(endpoint, interceptors, idleTimeout);
     }
 
     /// The last one comes first to a call: the observer sees the requests for tokens too.
@@ -101,12 +120,14 @@ final class ChannelFactory implements AutoCloseable {
                 .build();
     }
 
-    private ManagedChannel overNetwork(Endpoint endpoint, List<ClientInterceptor> interceptors) {
+    private ManagedChannel overNetwork(
+            Endpoint endpoint, List<ClientInterceptor> interceptors, Duration idleTimeout) {
         Timing timing = settings.timing();
         ManagedChannel channel =
                 NettyChannelBuilder.forAddress(
                                 endpoint.host(), endpoint.port(), credentials(endpoint))
                         .directExecutor()
+                        .idleTimeout(idleTimeout.toSeconds(), TimeUnit.SECONDS)
                         .intercept(interceptors)
                         .userAgent(settings.userAgent())
                         .maxInboundMessageSize(Integer.MAX_VALUE)

@@ -3,33 +3,51 @@ package io.leme.client.grpc.channel;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.leme.client.config.Endpoint;
+import io.leme.wire.history.ChangesRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.TxnRequest;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
-/// Channel to one endpoint. It connects when it is first used.
+/// The channels to one endpoint. Each connects when it is first used.
 public final class EndpointChannel {
     private final int index;
     private final Endpoint endpoint;
     private final boolean plaintext;
-    private final ManagedChannel channel;
+    private final Lanes lanes;
+    private final AtomicInteger nextRequest = new AtomicInteger();
     private final OpenCalls calls;
     private final LongSupplier nanoTime;
     private final AtomicLong lastReconnectNanos;
     private volatile boolean avoided;
+
+    /// The channels for each kind of traffic, which may all be the same.
+    record Lanes(List<ManagedChannel> requests, ManagedChannel ranges, ManagedChannel watches) {
+        static Lanes shared(ManagedChannel only) {
+            return new Lanes(List.of(only), only, only);
+        }
+
+        Stream<ManagedChannel> all() {
+            return Stream.concat(requests.stream(), Stream.of(ranges, watches)).distinct();
+        }
+    }
 
     /// @param index position in the [EndpointPool]
     EndpointChannel(
             int index,
             Endpoint endpoint,
             boolean plaintext,
-            ManagedChannel channel,
+            Lanes lanes,
             OpenCalls calls,
             LongSupplier nanoTime) {
         this.index = index;
         this.endpoint = endpoint;
         this.plaintext = plaintext;
-        this.channel = channel;
+        this.lanes = lanes;
         this.calls = calls;
         this.nanoTime = nanoTime;
         this.lastReconnectNanos = new AtomicLong(nanoTime.getAsLong());
@@ -47,8 +65,40 @@ public final class EndpointChannel {
         return plaintext;
     }
 
+    /// Returns the main channel, which carries probes, lease renewals and requests.
     public ManagedChannel channel() {
-        return channel;
+        return lanes.requests().get(0);
+    }
+
+    public ManagedChannel watchChannel() {
+        return lanes.watches();
+    }
+
+    /// Falls back on the main channel, because a member may refuse further connections.
+    ManagedChannel channelFor(Object request) {
+        List<ManagedChannel> requests = lanes.requests();
+        int turn = requests.size() == 1 ? 0 : nextRequest.getAndIncrement();
+        ManagedChannel chosen =
+                readsRange(request)
+                        ? lanes.ranges()
+                        : requests.get(Math.floorMod(turn, requests.size()));
+        if (hasFailed(chosen)) {
+            reconnect(EndpointPool.RECONNECT_ONE_INTERVAL);
+            return channel();
+        }
+        return chosen;
+    }
+
+    private static boolean readsRange(Object request) {
+        if (request instanceof TxnRequest txn) {
+            return txn.getSuccessCount() > 0 && readsRange(txn.getSuccess(0).getRequestRange());
+        }
+        return request instanceof ChangesRequest
+                || (request instanceof RangeRequest range && !range.getRangeEnd().isEmpty());
+    }
+
+    Stream<ManagedChannel> channels() {
+        return lanes.all();
     }
 
     public OpenCalls calls() {
@@ -66,7 +116,11 @@ public final class EndpointChannel {
 
     /// False if the last attempt to connect failed.
     boolean looksReachable() {
-        return channel.getState(false) != ConnectivityState.TRANSIENT_FAILURE;
+        return !hasFailed(channel()) && !hasFailed(lanes.watches());
+    }
+
+    private static boolean hasFailed(ManagedChannel channel) {
+        return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
     }
 
     /// Connects at once, because gRPC's own backoff grows to minutes. Does so at most once per
@@ -75,7 +129,7 @@ public final class EndpointChannel {
         long now = nanoTime.getAsLong();
         long last = lastReconnectNanos.get();
         if (now - last >= interval.toNanos() && lastReconnectNanos.compareAndSet(last, now)) {
-            channel.resetConnectBackoff();
+            channels().forEach(ManagedChannel::resetConnectBackoff);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.leme.client.grpc.channel;
 
+import io.grpc.ManagedChannel;
 import io.leme.client.config.ClientSettings;
 import io.leme.client.config.Endpoint;
 import io.leme.client.config.EndpointPolicy;
@@ -41,7 +42,7 @@ public final class EndpointPool implements AutoCloseable {
                             members.size(),
                             endpoint,
                             factory.isPlaintext(endpoint),
-                            factory.channel(endpoint, calls),
+                            factory.lanes(endpoint, calls),
                             calls,
                             nanoTime));
         }
@@ -119,17 +120,19 @@ public final class EndpointPool implements AutoCloseable {
     /// Closes all channels, and waits at most 5 s for their connections to end.
     @Override
     public void close() {
-        members.forEach(member -> member.channel().shutdownNow());
-        awaitChannels();
+        List<ManagedChannel> channels =
+                members.stream().flatMap(EndpointChannel::channels).toList();
+        channels.forEach(ManagedChannel::shutdownNow);
+        awaitChannels(channels);
         factory.close();
     }
 
-    private void awaitChannels() {
+    private static void awaitChannels(List<ManagedChannel> channels) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(CLOSE_SECONDS);
         try {
-            for (EndpointChannel member : members) {
+            for (ManagedChannel channel : channels) {
                 long left = deadline - System.nanoTime();
-                member.channel().awaitTermination(left, TimeUnit.NANOSECONDS);
+                channel.awaitTermination(left, TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();

@@ -15,6 +15,7 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -118,7 +119,7 @@ final class UnaryRequest<ReqT, RespT, T> {
             options = options.withOption(ClusterPin.EXEMPT, true);
         }
         ClientCall<ReqT, RespT> call =
-                member.channel()
+                member.channelFor(Objects.requireNonNull(message))
                         .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
         if (author != null) {
             call = new AuthoredCall<>(call, author);

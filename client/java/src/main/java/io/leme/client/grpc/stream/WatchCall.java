@@ -45,7 +45,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
     WatchCall(WatchStream stream, EndpointChannel member) {
         this.stream = stream;
         this.member = member;
-        this.call = member.channel().newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        this.call = member.watchChannel().newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
     }
 
     void start() {

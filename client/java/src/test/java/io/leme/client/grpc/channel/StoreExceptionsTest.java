@@ -29,7 +29,7 @@ final class StoreExceptionsTest {
                     0,
                     Endpoint.parse("http://h:1"),
                     true,
-                    channel,
+                    EndpointChannel.Lanes.shared(channel),
                     new OpenCalls(),
                     System::nanoTime);
 
