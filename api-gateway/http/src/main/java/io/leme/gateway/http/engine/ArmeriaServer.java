@@ -15,6 +15,7 @@ import com.linecorp.armeria.server.ServerErrorHandler;
 import com.linecorp.armeria.server.ServerPort;
 import com.linecorp.armeria.server.ServiceConfig;
 import com.linecorp.armeria.server.ServiceRequestContext;
+import io.leme.common.process.ProcessMetric;
 import io.leme.gateway.config.ConnectionSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.http.Handler;
@@ -115,7 +116,9 @@ public final class ArmeriaServer implements AutoCloseable {
         ServerBuilder builder =
                 Server.builder()
                         .http(address)
-                        .maxNumConnections((int) (memory.totalBytes() / CONNECTION_BYTES));
+                        .maxNumConnections(
+                                maxConnections(
+                                        memory.totalBytes(), ProcessMetric.maxFileDescriptors()));
         configure(builder, tls, service, eventLoops);
         configure(builder, serving.connections());
         Server server = builder.build();
@@ -253,5 +256,10 @@ public final class ArmeriaServer implements AutoCloseable {
             }
             return new ApiStatus(false, status.code(), "", text, StatusDetails.NONE, "");
         }
+    }
+
+    /// Leaves half of the descriptors to outbound connections, and to a member in this process.
+    static int maxConnections(long budgetBytes, long descriptors) {
+        return (int) Math.min(budgetBytes / CONNECTION_BYTES, descriptors / 2);
     }
 }
