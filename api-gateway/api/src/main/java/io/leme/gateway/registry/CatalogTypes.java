@@ -31,11 +31,11 @@ public final class CatalogTypes implements ServedTypes {
         this.decoder = new ObjectDecoder(schemas);
     }
 
-    /// The types of one catalog by the keys of their objects.
+    /// The fixed types of one catalog by the keys of their objects.
     private record Index(ResourceCatalog of, Map<String, List<ServedType>> byKey) {
         static Index of(ResourceCatalog catalog) {
             Map<String, List<ServedType>> byKey = new HashMap<>();
-            for (Resource each : catalog.all()) {
+            for (Resource each : catalog.fixed()) {
                 ResourceDefinition definition = each.definition();
                 each.form()
                         .ifPresent(form ->
@@ -56,10 +56,16 @@ public final class CatalogTypes implements ServedTypes {
             known = Index.of(current);
             index = known;
         }
-        Index read = known;
-        return form(resource)
-                .map(form -> read.byKey().getOrDefault(form.storageKey(), List.of()))
-                .orElse(List.of());
+        Optional<ObjectForm> form = current.find(resource).flatMap(Resource::form);
+        List<ServedType> fixed =
+                form.isEmpty() ? List.of() : known.byKey().get(form.get().storageKey());
+        return fixed != null
+                ? fixed
+                : current.versionsOf(resource.groupResource()).stream()
+                        .filter(each -> each.form().isPresent())
+                        .map(Resource::definition)
+                        .map(each -> new ServedType(each.resource(), each.kind()))
+                        .toList();
     }
 
     @Override

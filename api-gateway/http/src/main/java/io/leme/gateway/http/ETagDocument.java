@@ -17,7 +17,12 @@ public final class ETagDocument {
     public ETagDocument(String contentType, byte[] body) {
         this.contentType = contentType;
         this.body = body;
-        this.tag = HexFormat.of().withUpperCase().formatHex(Digests.sha512().digest(body));
+        this.tag = tagOf(body);
+    }
+
+    /// Returns the [#tag] that a content would have.
+    public static String tagOf(byte[] body) {
+        return HexFormat.of().withUpperCase().formatHex(Digests.sha512().digest(body));
     }
 
     /// The SHA-512 of the content in upper-case hexadecimal, as in Kubernetes.

@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
@@ -16,7 +20,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Copies a JSON tree into a form that takes about half the memory, and refuses changes.
-final class CompactTree {
+public final class CompactTree {
     /// Larger objects keep a hash table, because a search in an array would be slow.
     private static final int MAX_COMPACT_FIELDS = 24;
 
@@ -29,16 +33,74 @@ final class CompactTree {
 
     private CompactTree() {}
 
+    /// Makes compact copies in which equal parts are one instance. That suits schemas, which repeat
+    /// much. It remembers all parts, and is for one thread.
+    public static final class Interner {
+        /// The key of a text is its value. That of any other part has the instances of its members,
+        /// so no hash code visits a subtree.
+        private final Map<Object, Interned> parts = new HashMap<>();
+
+        /// A part that is compared by its identity.
+        private static final class Interned {
+            final JsonNode node;
+
+            Interned(JsonNode node) {
+                this.node = node;
+            }
+        }
+
+        public JsonNode copy(JsonNode tree) {
+            return intern(tree).node;
+        }
+
+        private Interned intern(JsonNode node) {
+            if (node.isTextual()) {
+                return text(node.textValue());
+            }
+            if (!node.isContainerNode()) {
+                return parts.computeIfAbsent(
+                        List.of(node.getClass(), text(node.asText())), _ -> new Interned(node));
+            }
+            List<Interned> members = new ArrayList<>();
+            for (JsonNode each : node) {
+                members.add(intern(each));
+            }
+            node.fieldNames().forEachRemaining(name -> members.add(text(name)));
+            return parts.computeIfAbsent(
+                    List.of(node.isArray(), members), _ -> new Interned(container(node, members)));
+        }
+
+        private Interned text(String value) {
+            return parts.computeIfAbsent(value, _ -> new Interned(TextNode.valueOf(value)));
+        }
+
+        /// @param members the values, and then the names of an object
+        private static JsonNode container(JsonNode like, List<Interned> members) {
+            if (like.isArray()) {
+                return new ArrayNode(
+                        JsonNodeFactory.instance, members.stream().map(each -> each.node).toList());
+            }
+            ObjectNode object = JsonNodeFactory.instance.objectNode();
+            for (int i = 0; i < like.size(); i++) {
+                object.set(members.get(like.size() + i).node.textValue(), members.get(i).node);
+            }
+            return new ObjectNode(JsonNodeFactory.instance, fields(object, each -> each));
+        }
+    }
+
     static JsonNode of(JsonNode node) {
         if (node.isArray()) {
             return new ArrayNode(
                     JsonNodeFactory.instance, node.valueStream().map(CompactTree::of).toList());
         }
-        return node.isObject() ? new ObjectNode(JsonNodeFactory.instance, fields(node)) : node;
+        return node.isObject()
+                ? new ObjectNode(JsonNodeFactory.instance, fields(node, CompactTree::of))
+                : node;
     }
 
-    private static Map<String, JsonNode> fields(JsonNode object) {
-        var fields = new CompactFields(object, CompactTree::of);
+    private static Map<String, JsonNode> fields(
+            JsonNode object, UnaryOperator<JsonNode> converter) {
+        var fields = new CompactFields(object, converter);
         return object.size() <= MAX_COMPACT_FIELDS
                 ? fields
                 : Collections.unmodifiableMap(new LinkedHashMap<>(fields));

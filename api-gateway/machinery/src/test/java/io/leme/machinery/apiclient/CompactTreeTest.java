@@ -6,11 +6,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.JsonText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactTreeTest {
+    @Test
+    void anInternerSharesOnlyPartsWithTheSameText() throws IOException {
+        String text =
+                "{'a':{'x':1,'y':[]},'b':{'x':1,'y':[]},'c':{'y':[],'x':1},"
+                        + "'d':[1.5,'1',{},null,'null',['v','k'],{'k':'v'}]}";
+        JsonNode source =
+                JsonText.parseStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+
+        JsonNode copy = new CompactTree.Interner().copy(source);
+
+        assertThat(copy.toString()).isEqualTo(source.toString());
+        assertThat(copy.get("a")).isSameAs(copy.get("b"));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 24, 25, 100})
     void aCompactTreeReadsLikeItsSourceAndOnlyItsCopyCanBeChanged(int fields) {

@@ -125,7 +125,7 @@ class ObjectDecoderTest {
                 "ports":{"type":"array","items":{"type":"string"}}}}\
                 """;
         KindSchemas kinds = new KindSchemas(schemas);
-        kinds.replaceCustom(
+        kinds.putCustom(
                 Map.of(
                         boat,
                         StructuralSchema.of(

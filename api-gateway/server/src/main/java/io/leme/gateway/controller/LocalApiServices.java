@@ -18,10 +18,12 @@ import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -42,7 +44,10 @@ public final class LocalApiServices implements AutoCloseable {
     private final IdempotentCreator ensuring;
     private final List<GroupVersion> builtIn;
     private final ResourceInformer deletions;
-    private final WorkQueue<String> queue;
+
+    /// An empty key stands for all groups and versions.
+    private final WorkQueue<Optional<GroupVersion>> queue;
+
     private volatile ResourceCatalog wanted;
 
     /// Until the custom kinds are known, their objects must not be taken for leftovers.
@@ -52,7 +57,7 @@ public final class LocalApiServices implements AutoCloseable {
         this.ensuring = new IdempotentCreator(served);
         this.builtIn = List.copyOf(served.groupVersions());
         this.queue =
-                new WorkQueue<>(QueueThreads.virtual("api-services"), 1, BACKOFF, _ -> reconcile());
+                new WorkQueue<>(QueueThreads.virtual("api-services"), 1, BACKOFF, this::reconcile);
         this.wanted = served;
         this.deletions =
                 ResourceInformer.start(ensuring.resource(RESOURCE), new DeletionListener());
@@ -78,8 +83,12 @@ public final class LocalApiServices implements AutoCloseable {
 
         @Override
         public void remove(NamespacedName name) {
-            if (wanted.groupVersions().stream().anyMatch(each -> name(each).equals(name.name()))) {
-                wake();
+            String[] parts = name.name().split("\\.", 2);
+            if (parts.length == 2) {
+                var api = new GroupVersion(parts[1], parts[0]);
+                if (wanted.serves(api)) {
+                    queue.add(Optional.of(api));
+                }
             }
         }
     }
@@ -95,13 +104,21 @@ public final class LocalApiServices implements AutoCloseable {
     ///
     /// @param served read under a lock, so that of two concurrent calls the newer catalog stays
     public synchronized void follow(Supplier<ResourceCatalog> served) {
+        ResourceCatalog before = wanted;
         wanted = served.get();
-        knowsCustomKinds = true;
-        wake();
+        if (!knowsCustomKinds) {
+            knowsCustomKinds = true;
+            wake();
+            return;
+        }
+        wanted.changedSince(before).stream()
+                .map(GroupVersionResource::groupVersion)
+                .filter(each -> wanted.serves(each) != before.serves(each))
+                .forEach(each -> queue.add(Optional.of(each)));
     }
 
     private void wake() {
-        queue.add(RESOURCE.resource());
+        queue.add(Optional.empty());
     }
 
     @Override
@@ -110,20 +127,26 @@ public final class LocalApiServices implements AutoCloseable {
         queue.close();
     }
 
-    private boolean reconcile() {
+    private boolean reconcile(Optional<GroupVersion> only) {
         boolean deletes = knowsCustomKinds;
         ResourceCatalog served = wanted;
         Resource apis = ensuring.resource(RESOURCE);
         Set<String> present = new HashSet<>();
         Map<String, ApiObject> left = new HashMap<>();
-        for (ApiObject each : apis.listReadable("", ListOptions.ALL).items()) {
+        ListOptions scope =
+                only.map(each -> ListOptions.ALL.named(name(each))).orElse(ListOptions.ALL);
+        for (ApiObject each : apis.listReadable("", scope).items()) {
             present.add(each.meta().name());
             if (deletes && isKeptWhileServed(each)) {
                 left.put(each.meta().name(), each);
             }
         }
         List<GroupVersion> missing = new ArrayList<>();
-        for (GroupVersion each : served.groupVersions()) {
+        Collection<GroupVersion> needed =
+                only.isEmpty()
+                        ? served.groupVersions()
+                        : only.filter(served::serves).stream().toList();
+        for (GroupVersion each : needed) {
             left.remove(name(each));
             if (!present.contains(name(each)) && !each.equals(RESOURCE.groupVersion())) {
                 missing.add(each);

@@ -1,7 +1,9 @@
 package io.leme.gateway.controller;
 
+import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.GroupVersion;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -13,8 +15,10 @@ import java.util.function.Supplier;
 /// @param createsServiceAccounts whether to create their service account `default`
 /// @param rootAuthorities gives the CAs that are published in each namespace; empty for none
 /// @param servesNothing whether an aggregated API server is known to have no resources
+/// @param emptyIn finds, by a live read, resources that have no object in a namespace
 public record NamespaceControllerSettings(
         boolean finalizesNamespaces,
         boolean createsServiceAccounts,
         Optional<Supplier<AuthorityBundle>> rootAuthorities,
-        Predicate<GroupVersion> servesNothing) {}
+        Predicate<GroupVersion> servesNothing,
+        Function<String, Predicate<Resource>> emptyIn) {}

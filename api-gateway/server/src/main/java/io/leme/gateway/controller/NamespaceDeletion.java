@@ -19,6 +19,7 @@ import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,8 @@ record NamespaceDeletion(
         delete(catalog.find(PODS).stream().toList(), remains);
         if (remains.isEmpty()) {
             findUnknownKinds(remains);
-            delete(catalog.all(), remains);
+            Predicate<Resource> isEmpty = settings.emptyIn().apply(name());
+            delete(catalog.all().stream().filter(isEmpty.negate()).toList(), remains);
         }
         return remains;
     }

@@ -10,6 +10,7 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
@@ -19,9 +20,9 @@ import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -55,7 +56,11 @@ public final class ResourceQuotaController implements AutoCloseable {
     private final Set<String> namespacesWithQuotas = ConcurrentHashMap.newKeySet();
     private final Map<GroupResource, ResourceReflector> followers = new HashMap<>();
     private final Map<String, Long> lastDurationNanos = new ConcurrentHashMap<>();
-    private Map<GroupResource, Resource> watchedResources = Map.of();
+    private ResourceCatalog latest = new ResourceCatalog(List.of());
+
+    /// The followers are those of this catalog.
+    private ResourceCatalog followed = latest;
+
     private @Nullable ResourceReflector quotas;
     private boolean objectsFollowed;
     private boolean closed;
@@ -104,17 +109,7 @@ public final class ResourceQuotaController implements AutoCloseable {
 
     /// Follows the objects of the kinds of this catalog from now on, and of no others.
     public synchronized void follow(ResourceCatalog catalog) {
-        Map<GroupResource, Resource> kinds = new LinkedHashMap<>();
-        for (Resource resource : catalog.all()) {
-            ResourceDefinition definition = resource.definition();
-            if (definition.namespaced()
-                    && definition.verbs().contains("watch")
-                    && !definition.resource().equals(ResourceQuotaAdmission.QUOTAS)
-                    && !definition.kind().kind().equals("Event")) {
-                kinds.putIfAbsent(definition.resource().groupResource(), resource);
-            }
-        }
-        watchedResources = kinds;
+        latest = catalog;
         if (objectsFollowed) {
             syncReflectors();
         }
@@ -122,21 +117,29 @@ public final class ResourceQuotaController implements AutoCloseable {
 
     private synchronized void syncReflectors() {
         objectsFollowed = true;
-        for (GroupResource each : List.copyOf(followers.keySet())) {
-            ResourceReflector gone =
-                    watchedResources.containsKey(each) ? null : followers.remove(each);
-            if (gone != null) {
-                gone.close();
-            }
-        }
-        watchedResources.forEach((name, resource) -> {
-            if (!closed && !followers.containsKey(name)) {
+        for (GroupVersionResource changed : latest.changedSince(followed)) {
+            GroupResource name = changed.groupResource();
+            Optional<Resource> served =
+                    latest.versionsOf(name).stream()
+                            .filter(each -> isCounted(each.definition()))
+                            .findFirst();
+            if (served.isEmpty()) {
+                Optional.ofNullable(followers.remove(name)).ifPresent(ResourceReflector::close);
+            } else if (!closed && !followers.containsKey(name)) {
                 ResourceReflector follower =
-                        follower(resource, "quota-" + name, open -> handleObjects(name, open));
+                        follower(served.get(), "quota-" + name, open -> handleObjects(name, open));
                 followers.put(name, follower);
                 follower.start();
             }
-        });
+        }
+        followed = latest;
+    }
+
+    private static boolean isCounted(ResourceDefinition definition) {
+        return definition.namespaced()
+                && definition.verbs().contains("watch")
+                && !definition.resource().equals(ResourceQuotaAdmission.QUOTAS)
+                && !definition.kind().kind().equals("Event");
     }
 
     private static ResourceReflector follower(

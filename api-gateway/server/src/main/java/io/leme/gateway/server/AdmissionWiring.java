@@ -295,7 +295,7 @@ final class AdmissionWiring {
     }
 
     private Optional<OwnerType> ownerType(GroupVersionKind kind) {
-        return lookup.catalog().get().all().stream()
+        return lookup.catalog().get().of(kind.groupVersion()).stream()
                 .map(Resource::definition)
                 .filter(each -> each.kind().equals(kind))
                 .findFirst()

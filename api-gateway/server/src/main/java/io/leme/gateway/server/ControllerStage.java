@@ -190,7 +190,10 @@ record ControllerStage(
             if (enabled.contains(BuiltInController.GARBAGE)) {
                 GarbageCollector collector =
                         closer.add(
-                                GarbageCollector.start(builtIn(), storage.caches()::hasUnreadable));
+                                GarbageCollector.start(
+                                        builtIn(),
+                                        storage.caches()::hasUnreadable,
+                                        storage::emptyIn));
                 published = published.andThen(collector::follow);
             }
             ResourceDependencies shared = registry.builtIn().dependencies();
@@ -272,7 +275,8 @@ record ControllerStage(
                     trust.rootAuthority()
                             .filter(_ -> enabled.contains(BuiltInController.ROOT_AUTHORITY))
                             .map(_ -> root),
-                    api -> !activity.callsServers() || remote.servesNothing(api));
+                    api -> !activity.callsServers() || remote.servesNothing(api),
+                    storage::emptyIn);
         }
 
         private RemoteServers remoteServers() {

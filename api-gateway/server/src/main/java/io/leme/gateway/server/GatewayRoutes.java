@@ -93,7 +93,7 @@ final class GatewayRoutes {
         return Routes.belowRoot(
                 new ForwardingHandler(
                         api.controllers().remote(),
-                        version -> !catalog.local().of(version).isEmpty(),
+                        version -> catalog.local().serves(version),
                         resources::charged,
                         new Routes(resources, others)));
     }

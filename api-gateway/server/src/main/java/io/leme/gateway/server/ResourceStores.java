@@ -9,6 +9,7 @@ import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.etcd.EtcdKeySpace;
+import io.leme.gateway.storage.etcd.NamespaceCensus;
 import io.leme.gateway.storage.etcd.ReadWindow;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
@@ -23,9 +24,14 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.workqueue.WorkGate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +57,11 @@ final class ResourceStores implements ObjectStores {
     private final StoreCallMetrics metrics;
     private final Map<List<String>, EtcdKeySpace> stores = new HashMap<>();
     private final Map<List<String>, LemeClient> clients;
+
+    /// This has the opened types as they were declared, by their store and their prefix in it.
+    private final Map<List<String>, NavigableMap<String, StoredType>> opened =
+            new ConcurrentHashMap<>();
+
     private final EtcdKeySpace main;
     private final KeyRoutes routes;
     private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
@@ -98,6 +109,8 @@ final class ResourceStores implements ObjectStores {
     public ObjectStore open(StoredType declared) {
         StoredType type = declared.withRoot(settings.store().prefix());
         EtcdKeySpace store = store(endpointsOf(type.resource()));
+        opened.computeIfAbsent(endpointsOf(type.resource()), _ -> new ConcurrentSkipListMap<>())
+                .put(type.keyPrefix(), declared);
         if (!store.equals(main)) {
             Thread.startVirtualThread(() -> reportLeftBehind(type));
         }
@@ -109,6 +122,32 @@ final class ResourceStores implements ObjectStores {
                 type,
                 format,
                 nanoTime);
+    }
+
+    /// Returns the declared key prefixes of the types that their stores show to have no key in a
+    /// namespace.
+    ///
+    /// @param expectedCounts the numbers of objects in all namespaces, which may be outdated
+    Set<String> emptyIn(String namespace, Map<GroupResource, Long> expectedCounts) {
+        Set<String> empty = new HashSet<>();
+        opened.forEach((endpoints, types) -> {
+            Set<String> unused = new HashSet<>();
+            types.forEach((prefix, type) -> {
+                if (expectedCounts.getOrDefault(type.resource(), -1L) == 0) {
+                    unused.add(prefix);
+                }
+            });
+            Set<String> proven =
+                    new NamespaceCensus(
+                                    Objects.requireNonNull(clients.get(endpoints)).kv(), namespace)
+                            .emptyAmong(types.navigableKeySet(), unused::contains);
+            types.forEach((prefix, type) -> {
+                if (proven.contains(prefix)) {
+                    empty.add(type.keyPrefix());
+                }
+            });
+        });
+        return empty;
     }
 
     private KeySpace writer(GroupResource resource, EtcdKeySpace store) {

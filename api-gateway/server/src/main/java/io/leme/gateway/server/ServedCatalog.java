@@ -9,10 +9,11 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.release.RuntimeConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// All served resources: those of the store, those that are computed, and those of aggregated API
@@ -20,6 +21,10 @@ import java.util.function.Supplier;
 ///
 /// Threads: any.
 final class ServedCatalog implements Supplier<ResourceCatalog> {
+    private static final Comparator<Resource> BY_GROUP =
+            Comparator.comparing(
+                    each -> each.definition().resource().group(), ApiPriorities::compareGroups);
+
     private ResourceCatalog stored;
     private final List<Resource> computed;
     private final Set<GroupVersionResource> standIns = new HashSet<>();
@@ -56,7 +61,11 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
     /// Those of [#local] that get an `APIService`. The resources of an extension stand in for
     /// add-ons such as metrics-server, which bring their own.
     synchronized ResourceCatalog registered() {
-        return standIns.isEmpty() ? local : only(local, each -> !standIns.contains(each));
+        return local.withFixed(
+                local.fixed().stream()
+                        .filter(each -> !standIns.contains(each.definition().resource()))
+                        .toList(),
+                BY_GROUP);
     }
 
     synchronized void addComputed(List<Resource> resources) {
@@ -77,45 +86,37 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
     }
 
     private void combine() {
-        List<Resource> resources = new ArrayList<>(stored.all());
+        List<Resource> resources = new ArrayList<>(stored.fixed());
         resources.addAll(computed);
         PodBindings.of(stored).ifPresent(resources::add);
-        resources.sort(
-                Comparator.comparing(
-                        each -> each.definition().resource().group(),
-                        ApiPriorities::compareGroups));
-        var own = new ResourceCatalog(resources);
+        resources.sort(BY_GROUP);
+        ResourceCatalog own = stored.withFixed(resources, BY_GROUP);
         all = withRemote(own);
         if (config.equals(RuntimeConfig.STANDARD)) {
             local = own;
             enabled = all;
         } else {
-            local =
-                    only(
-                            own,
-                            each -> config.serves(each) || each.equals(LocalApiServices.RESOURCE));
-            enabled = withRemote(only(own, config::serves));
+            local = own.only(each -> config.serves(each) || each.equals(LocalApiServices.RESOURCE));
+            enabled = withRemote(own.only(config::serves));
         }
     }
 
-    private static ResourceCatalog only(
-            ResourceCatalog catalog, Predicate<GroupVersionResource> wanted) {
-        return new ResourceCatalog(
-                catalog.all().stream()
-                        .filter(each -> wanted.test(each.definition().resource()))
-                        .toList());
-    }
-
+    /// Aggregated resources come last, in their own order.
     private ResourceCatalog withRemote(ResourceCatalog own) {
         if (remote.isEmpty()) {
             return own;
         }
-        List<Resource> resources = new ArrayList<>(own.all());
+        List<Resource> resources = new ArrayList<>(own.fixed());
+        Map<GroupVersionResource, Integer> ranks = new HashMap<>();
         for (Resource each : remote) {
-            if (own.of(each.definition().resource().groupVersion()).isEmpty()) {
+            if (!own.serves(each.definition().resource().groupVersion())) {
                 resources.add(each);
+                ranks.put(each.definition().resource(), resources.size());
             }
         }
-        return new ResourceCatalog(resources);
+        Comparator<Resource> byRank =
+                Comparator.comparingInt(
+                        each -> ranks.getOrDefault(each.definition().resource(), 0));
+        return own.withFixed(resources, byRank.thenComparing(BY_GROUP));
     }
 }

@@ -12,6 +12,8 @@ import io.leme.gateway.controller.apiserver.IdentityLease;
 import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.http.probe.HealthCheck;
+import io.leme.gateway.registry.ObjectForm;
+import io.leme.gateway.registry.Resource;
 import io.leme.gateway.storage.etcd.Compactor;
 import io.leme.gateway.storage.etcd.ReadWindow;
 import io.leme.gateway.storage.etcd.RetainingCompactor;
@@ -27,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The first stage: stores that answer, and the caches in front of them.
@@ -166,6 +170,14 @@ record StorageStage(
 
     private static StoreRetry retry(List<String> endpoints) {
         return new StoreRetry(String.join(",", endpoints));
+    }
+
+    /// Reads from the stores which resources have no object in a namespace. The result is false for
+    /// a resource of which that is not known.
+    Predicate<Resource> emptyIn(String namespace) {
+        Set<String> prefixes = stores.emptyIn(namespace, caches.objectCounts());
+        return resource ->
+                resource.form().map(ObjectForm::storageKey).filter(prefixes::contains).isPresent();
     }
 
     /// The reason why one of the stores can't be read; empty if all can.

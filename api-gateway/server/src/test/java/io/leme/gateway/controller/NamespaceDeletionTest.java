@@ -21,7 +21,11 @@ class NamespaceDeletionTest extends FailingAdmissionFixture {
 
     private final NamespaceControllerSettings settings =
             new NamespaceControllerSettings(
-                    true, false, Optional.empty(), api -> api.group().equals("empty.example"));
+                    true,
+                    false,
+                    Optional.empty(),
+                    api -> api.group().equals("empty.example"),
+                    _ -> _ -> false);
     private final NamespaceReconciler reconciler =
             new NamespaceReconciler(() -> admitted, settings, () -> NOW);
 
@@ -82,6 +86,19 @@ class NamespaceDeletionTest extends FailingAdmissionFixture {
         assertThat(namespaces.list("", ListOptions.ALL.named("team")).items())
                 .hasSize(waits ? 1 : 0)
                 .allMatch(each -> each.tree().toString().contains("DiscoveryFailed"));
+    }
+
+    @Test
+    void aKindThatIsProvenEmptyIsNotVisited() {
+        var proving =
+                new NamespaceControllerSettings(
+                        true, false, Optional.empty(), _ -> true, _ -> secrets::equals);
+
+        new NamespaceDeletion(namespaces.get(name("", "team"), ""), namespaces, catalog, proving)
+                .deleteContent();
+
+        assertThat(left(configMaps)).isEmpty();
+        assertThat(left(secrets)).containsExactly("s");
     }
 
     @Test

@@ -44,7 +44,9 @@ class NamespacesTest extends EngineFixture {
         var keys = PkiDirectory.open(folder, InstantSource.fixed(NOW), new SecureRandom());
         var bundle =
                 new AuthorityBundle(PemFiles.certificates(keys.authorityCertificate()), Set.of());
-        chores = new NamespaceControllerSettings(true, true, Optional.of(() -> bundle), _ -> false);
+        chores =
+                new NamespaceControllerSettings(
+                        true, true, Optional.of(() -> bundle), _ -> false, _ -> _ -> false);
     }
 
     @Test

@@ -15,17 +15,20 @@ import io.leme.machinery.codec.Yaml;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.RouteErrors;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Serves `/api`, `/apis` and the paths below them, down to each group version.
 ///
-/// All documents are built in the constructor. Kubernetes' clients ask for the aggregated document
-/// and accept the unaggregated ones as a fallback; the content type of the response tells them
-/// which one they got.
+/// Each document is built on the first request for it. Kubernetes' clients ask for the aggregated
+/// document and accept the unaggregated ones as a fallback; the content type of the response tells
+/// them which one they got.
 public final class DiscoveryHandler implements Handler {
     private static final String JSON = BodyFormat.JSON.mediaType();
     private static final String YAML = BodyFormat.YAML.mediaType();
@@ -34,59 +37,58 @@ public final class DiscoveryHandler implements Handler {
     private static final String KIND = "APIGroupDiscoveryList";
     private static final List<String> AGGREGATED_VERSIONS = List.of("v2", "v2beta1");
 
-    private final Map<String, ETagDocument> documents = new HashMap<>();
+    private static final Pattern GROUP_PATH =
+            Pattern.compile("/(?:api|apis/(?<group>[^/]+))(?:/(?<version>[^/]+))?");
 
-    /// The unaggregated documents by path, for the rare requests for another format than JSON.
-    private final Map<String, ObjectNode> trees = new HashMap<>();
+    private final Map<String, ETagDocument> documents = new ConcurrentHashMap<>();
 
-    /// kube-apiserver serves `/api` and the versions of built-in groups only to GET.
-    private final Set<String> onlyForGet = new HashSet<>(Set.of("/api"));
+    /// This has the unaggregated documents by path.
+    private final Map<String, Unaggregated> trees = new ConcurrentHashMap<>();
 
+    private final ResourceCatalog catalog;
+    private final String serverAddress;
     private final ProtobufWriter protobuf;
+
+    /// @param onlyForGet true for `/api` and the versions of built-in groups, as in kube-apiserver
+    private record Unaggregated(ObjectNode tree, boolean onlyForGet) {}
 
     /// @param serverAddress address of this server for clients, `host:port`
     public DiscoveryHandler(
             ResourceCatalog catalog, String serverAddress, ProtobufWriter protobuf) {
         this.protobuf = protobuf;
-        var plain = new UnaggregatedDiscovery(catalog);
-        add("/api", plain.coreVersions(serverAddress));
-        add("/apis", plain.groupList());
-        plain.groupDocuments().forEach((name, document) -> add("/apis/" + name, document));
-        for (GroupVersion each : catalog.groupVersions()) {
-            String root = each.group().isEmpty() ? "/api/" : "/apis/";
-            add(root + each, plain.resources(each));
-            if (protobuf.supports(catalog.of(each).getFirst().definition().kind())) {
-                onlyForGet.add(root + each);
-            }
-        }
-
-        var aggregated = new AggregatedDiscovery(catalog);
-        for (String version : AGGREGATED_VERSIONS) {
-            addAggregated("/api", version, aggregated.core(version));
-            addAggregated("/apis", version, aggregated.groups(version));
-        }
+        this.catalog = catalog;
+        this.serverAddress = serverAddress;
     }
 
     @Override
     public Reply handle(Exchange exchange) {
         String path = withoutTrailingSlash(exchange.request().path());
-        ObjectNode tree = trees.get(path);
-        if (tree == null) {
+        Unaggregated found = find(path);
+        if (found == null) {
             // A version that a known group does not have.
             String parent = path.substring(0, path.lastIndexOf('/'));
-            if (!parent.equals("/apis") && trees.containsKey(parent)) {
+            if (!parent.equals("/apis") && find(parent) != null) {
                 throw RouteErrors.notFound();
             }
             return NotFoundPage.reply();
         }
 
-        if (onlyForGet.contains(path) && !exchange.request().method().equals("GET")) {
+        ObjectNode tree = found.tree();
+        if (found.onlyForGet() && !exchange.request().method().equals("GET")) {
             throw RouteErrors.methodNotAllowed();
         }
         for (MediaRange range : MediaRange.parse(exchange.request().header("accept"))) {
-            ETagDocument document = documents.get(path + dialect(range));
-            if (document != null && range.accepts(JSON)) {
-                return document.reply(exchange);
+            if (dialect(range).isEmpty() && range.accepts(JSON)) {
+                return documents.computeIfAbsent(path, _ -> json(JSON, tree)).reply(exchange);
+            }
+            String version = range.parameter("v");
+            if (dialect(range).equals("#" + version)
+                    && AGGREGATED_VERSIONS.contains(version)
+                    && (path.equals("/api") || path.equals("/apis"))
+                    && range.accepts(JSON)) {
+                return documents
+                        .computeIfAbsent(path + dialect(range), _ -> aggregated(path, version))
+                        .reply(exchange);
             }
             if (dialect(range).isEmpty() && range.accepts(YAML)) {
                 return new ETagDocument(YAML, Yaml.text(tree)).reply(exchange);
@@ -109,16 +111,48 @@ public final class DiscoveryHandler implements Handler {
         return known ? "#" + range.parameter("v") : "#unknown";
     }
 
-    private void add(String path, ObjectNode document) {
-        trees.put(path, document);
-        documents.put(path, new ETagDocument(JSON, JsonText.line(JsonText.compact(document))));
+    private @Nullable Unaggregated find(String path) {
+        if (!trees.containsKey(path)) {
+            build(path).ifPresent(built -> trees.put(path, built));
+        }
+        return trees.get(path);
     }
 
-    private void addAggregated(String path, String version, ObjectNode document) {
-        String type = "%s;g=%s;v=%s;as=%s".formatted(JSON, GROUP, version, KIND);
-        documents.put(
-                path + "#" + version,
-                new ETagDocument(type, JsonText.line(JsonText.compact(document))));
+    private Optional<Unaggregated> build(String path) {
+        var plain = new UnaggregatedDiscovery(catalog);
+        if (path.equals("/api")) {
+            return Optional.of(new Unaggregated(plain.coreVersions(serverAddress), true));
+        }
+        if (path.equals("/apis")) {
+            return Optional.of(new Unaggregated(plain.groupList(), false));
+        }
+        Matcher parts = GROUP_PATH.matcher(path);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        String group = Objects.requireNonNullElse(parts.group("group"), "");
+        String version = parts.group("version");
+        if (version == null) {
+            return plain.group(group).map(tree -> new Unaggregated(tree, false));
+        }
+        var served = new GroupVersion(group, version);
+        return catalog.of(served).stream()
+                .findFirst()
+                .map(first ->
+                        new Unaggregated(
+                                plain.resources(served),
+                                protobuf.supports(first.definition().kind())));
+    }
+
+    private ETagDocument aggregated(String path, String version) {
+        var all = new AggregatedDiscovery(catalog);
+        return json(
+                "%s;g=%s;v=%s;as=%s".formatted(JSON, GROUP, version, KIND),
+                path.equals("/api") ? all.core(version) : all.groups(version));
+    }
+
+    private static ETagDocument json(String type, ObjectNode document) {
+        return new ETagDocument(type, JsonText.line(JsonText.compact(document)));
     }
 
     private static String withoutTrailingSlash(String path) {

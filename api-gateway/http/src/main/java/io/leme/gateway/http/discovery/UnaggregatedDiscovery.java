@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The unaggregated discovery documents, which all clients understand: `APIVersions`,
 /// `APIGroupList`, `APIGroup` and `APIResourceList`.
@@ -29,7 +30,7 @@ record UnaggregatedDiscovery(ResourceCatalog catalog) {
     ObjectNode coreVersions(String serverAddress) {
         ObjectNode document = document("APIVersions");
         ArrayNode versions = document.putArray("versions");
-        groups().getOrDefault("", List.of()).forEach(each -> versions.add(each.version()));
+        catalog.versionsOfGroup("").forEach(each -> versions.add(each.version()));
         document.putArray("serverAddressByClientCIDRs")
                 .addObject()
                 .put("clientCIDR", "0.0.0.0/0")
@@ -50,15 +51,13 @@ record UnaggregatedDiscovery(ResourceCatalog catalog) {
         return document;
     }
 
-    /// `/apis/GROUP` for each group but the core one.
-    Map<String, ObjectNode> groupDocuments() {
-        Map<String, ObjectNode> documents = new LinkedHashMap<>();
-        groups().forEach((name, versions) -> {
-            ObjectNode document = document("APIGroup").put("apiVersion", "v1");
-            documents.put(name, describe(document, name, versions));
-        });
-        documents.remove("");
-        return documents;
+    /// `/apis/GROUP`; empty if the group is not served.
+    Optional<ObjectNode> group(String name) {
+        List<GroupVersion> versions = catalog.versionsOfGroup(name);
+        return versions.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        describe(document("APIGroup").put("apiVersion", "v1"), name, versions));
     }
 
     /// `/api/VERSION` or `/apis/GROUP/VERSION`.

@@ -23,7 +23,7 @@ record CustomComponents(
         ObjectNode published = schema.openApi().orElseThrow().deepCopy();
         unfold(published);
         components.addEnvelope(published, OBJECT);
-        return add(published, definition.kind());
+        return add(SchemaComponents.compacted(published), definition.kind());
     }
 
     /// @param item reference to the schema of the kind

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.aggregation.RemoteResource;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.apiclient.CompactTree;
 import io.leme.machinery.codec.schema.JsonFieldTags;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersion;
@@ -14,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Builds OpenAPI 3 documents. The descriptions are read for the first one, so that they don't
@@ -32,7 +33,16 @@ public final class OpenApiDocuments {
     ///
     /// @param path that it describes, such as `/apis/apps/v1`
     /// @param resources that it describes; the content changes only with them
-    record Part(String path, List<Resource> resources, Supplier<ObjectNode> content) {}
+    /// @param describer builds the document for some of the resources
+    record Part(
+            String path,
+            List<Resource> resources,
+            boolean builtIn,
+            Function<List<Resource>, ObjectNode> describer) {
+        ObjectNode content() {
+            return describer.apply(resources);
+        }
+    }
 
     /// @param version of the API, for the titles of the documents
     public OpenApiDocuments(KindSchemas schemas, String version) {
@@ -45,6 +55,7 @@ public final class OpenApiDocuments {
         List<Part> parts = new ArrayList<>();
         List<NonResourcePath> others = new ArrayList<>(NonResourcePath.fixed());
         Set<String> groups = new HashSet<>();
+        List<GroupVersion> builtInVersions = builtInVersions(catalog);
         for (GroupVersion each : catalog.groupVersions()) {
             List<Resource> resources = catalog.of(each);
             if (resources.getFirst() instanceof RemoteResource) {
@@ -57,11 +68,12 @@ public final class OpenApiDocuments {
                     new Part(
                             ResourcePaths.root(each),
                             resources,
-                            () ->
+                            builtIn,
+                            some ->
                                     document(
                                             discovery,
-                                            resources,
-                                            builtIn ? List.of() : builtInVersions(catalog))));
+                                            some,
+                                            builtIn ? List.of() : builtInVersions)));
             if (builtIn && !each.group().isEmpty() && groups.add(each.group())) {
                 others.add(NonResourcePath.ofGroup(each.group()));
             }
@@ -71,7 +83,8 @@ public final class OpenApiDocuments {
                     new Part(
                             each.path(),
                             List.of(),
-                            () -> document(List.of(each), List.of(), List.of())));
+                            true,
+                            _ -> document(List.of(each), List.of(), List.of())));
         }
         return parts;
     }
@@ -82,7 +95,9 @@ public final class OpenApiDocuments {
     }
 
     private List<GroupVersion> builtInVersions(ResourceCatalog catalog) {
-        return catalog.groupVersions().stream()
+        return catalog.fixed().stream()
+                .map(each -> each.definition().resource().groupVersion())
+                .distinct()
                 .filter(each -> isBuiltIn(catalog.of(each)))
                 .toList();
     }
@@ -90,7 +105,7 @@ public final class OpenApiDocuments {
     /// One resource of each group and version that an aggregated API server serves, by their path.
     static Map<String, RemoteResource> remote(ResourceCatalog catalog) {
         Map<String, RemoteResource> found = new LinkedHashMap<>();
-        for (Resource each : catalog.all()) {
+        for (Resource each : catalog.fixed()) {
             if (each instanceof RemoteResource remote) {
                 found.put(ResourcePaths.root(each.definition().resource().groupVersion()), remote);
             }
@@ -127,11 +142,13 @@ public final class OpenApiDocuments {
         ObjectNode paths = document.putObject("paths");
         SchemaComponents components = newComponents();
         others.forEach(each -> each.addTo(paths, components));
+        // A group may have hundreds of kinds, whose operations are much alike.
+        var interner = new CompactTree.Interner();
         for (Resource resource : resources) {
             schemas.find(resource.definition().kind())
                     .or(() -> PublishedSchema.find(resource.definition().kind()))
-                    .ifPresent(schema ->
-                            paths.setAll(new ResourcePaths(resource, schema, components).toJson()));
+                    .map(schema -> new ResourcePaths(resource, schema, components).toJson())
+                    .ifPresent(added -> interner.copy(added).forEachEntry(paths::set));
         }
         optionVersions.forEach(each -> components.addSharedKind("DeleteOptions", each));
         ObjectNode shared = document.putObject("components");

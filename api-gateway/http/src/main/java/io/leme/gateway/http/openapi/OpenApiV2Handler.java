@@ -10,6 +10,7 @@ import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.MediaRange;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.apiclient.CompactTree;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.LinkedHashSet;
@@ -81,10 +82,12 @@ public final class OpenApiV2Handler implements Handler {
         document.set("securityDefinitions", OpenApiDocuments.securitySchemes());
         ObjectNode paths = document.putObject("paths");
         ObjectNode definitions = document.putObject("definitions");
+        var interner = new CompactTree.Interner();
         for (OpenApiDocuments.Part part : documents.local(catalog)) {
-            ObjectNode content = part.content().get();
+            ObjectNode content = part.content();
             content.path("paths")
-                    .forEachEntry((name, path) -> paths.set(name, OpenApiV2Converter.path(path)));
+                    .forEachEntry((name, path) ->
+                            paths.set(name, interner.copy(OpenApiV2Converter.path(path))));
             content.at("/components/schemas")
                     .forEachEntry((name, schema) -> merge(definitions, name, schema));
         }
@@ -99,7 +102,7 @@ public final class OpenApiV2Handler implements Handler {
     /// A schema that occurs in several groups gets the kinds that it has in any of them.
     private static void merge(ObjectNode definitions, String name, JsonNode schema) {
         if (!definitions.has(name)) {
-            definitions.set(name, OpenApiV2Converter.schema(schema));
+            definitions.set(name, SchemaComponents.compacted(OpenApiV2Converter.schema(schema)));
         } else if (schema.has(SchemaComponents.KINDS)) {
             ObjectNode known = definitions.withObjectProperty(name);
             Set<JsonNode> kinds = new LinkedHashSet<>();

@@ -13,6 +13,9 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiErrors;
+import java.lang.ref.SoftReference;
+import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +32,45 @@ public final class OpenApiV3Handler implements Handler {
     /// Documents by path, with the resources that they describe.
     private final Map<String, Made> made = new HashMap<>();
 
-    private record Made(List<Resource> resources, ETagDocument document) {}
+    /// A document with the hash in its URL.
+    ///
+    /// The hash of a custom group is made of those of its kinds, so that the index describes only a
+    /// kind that has changed. Its document is built on demand, and dropped when memory is short.
+    private static final class Made {
+        private final OpenApiDocuments.Part part;
+        private final Map<Resource, String> kindHashes = new HashMap<>();
+        private final String hash;
+        private SoftReference<@Nullable ETagDocument> document = new SoftReference<>(null);
+
+        Made(OpenApiDocuments.Part part, @Nullable Made previous) {
+            this.part = part;
+            if (part.builtIn()) {
+                hash = document().tag();
+                return;
+            }
+            var joined = new StringBuilder();
+            for (Resource each : part.resources()) {
+                String known = previous == null ? null : previous.kindHashes.get(each);
+                String ofKind = known == null ? describe(List.of(each)).tag() : known;
+                kindHashes.put(each, ofKind);
+                joined.append(ofKind);
+            }
+            hash = ETagDocument.tagOf(joined.toString().getBytes(StandardCharsets.US_ASCII));
+        }
+
+        synchronized ETagDocument document() {
+            ETagDocument known = document.get();
+            if (known == null) {
+                known = describe(part.resources());
+                document = new SoftReference<>(known);
+            }
+            return known;
+        }
+
+        private ETagDocument describe(List<Resource> resources) {
+            return new ETagDocument(JSON, JsonText.compact(part.describer().apply(resources)));
+        }
+    }
 
     /// @param previous the handler of the previous catalog; its documents are reused where the
     ///   resources are the same
@@ -41,13 +82,11 @@ public final class OpenApiV3Handler implements Handler {
         for (OpenApiDocuments.Part part : documents.local(catalog)) {
             String path = ROOT + part.path();
             Made known = previous == null ? null : previous.made.get(path);
-            if (known == null || !known.resources().equals(part.resources())) {
-                byte[] content = JsonText.compact(part.content().get());
-                known = new Made(part.resources(), new ETagDocument(JSON, content));
+            if (known == null || !known.part.resources().equals(part.resources())) {
+                known = new Made(part, known);
             }
             made.put(path, known);
-            paths.putObject(part.path().substring(1))
-                    .put(URL, path + "?hash=" + known.document().tag());
+            paths.putObject(part.path().substring(1)).put(URL, path + "?hash=" + known.hash);
         }
         // These requests are forwarded, and only the aggregated server knows the hash.
         for (String path : OpenApiDocuments.remote(catalog).keySet()) {
@@ -65,7 +104,6 @@ public final class OpenApiV3Handler implements Handler {
         if (known == null && !path.equals(ROOT)) {
             return NotFoundPage.reply();
         }
-        ETagDocument document = known == null ? index : known.document();
         boolean acceptable =
                 MediaRange.parse(exchange.request().header("accept")).stream()
                         .anyMatch(range -> range.accepts(JSON));
@@ -74,15 +112,19 @@ public final class OpenApiV3Handler implements Handler {
         }
 
         String hash = exchange.request().query().text("hash");
-        if (hash.isEmpty() || document == index) {
-            return document.reply(exchange);
+        if (known == null) {
+            return index.reply(exchange);
         }
-        if (!hash.equals(document.tag())) {
-            String there = path + "?hash=" + document.tag();
+        if (hash.isEmpty()) {
+            return known.document().reply(exchange);
+        }
+        if (!hash.equals(known.hash)) {
+            String there = path + "?hash=" + known.hash;
             var location = List.of(new HttpField("location", there));
             return new Reply.Full(Reply.MOVED_PERMANENTLY, location, new byte[0]);
         }
-        return document.reply(exchange)
+        return known.document()
+                .reply(exchange)
                 .with("cache-control", "public, immutable, max-age=31536000");
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.leme.machinery.apiclient.CompactTree;
 import io.leme.machinery.codec.schema.JsonFieldTags;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.GroupVersion;
@@ -99,6 +100,15 @@ final class SchemaComponents {
         ObjectNode metadata = descriptions.of(field);
         metadata.putArray("allOf").add(add(field.getMessageType()));
         schema.withObjectProperty("properties").set("metadata", metadata);
+    }
+
+    /// Makes the properties of a schema compact, because a document may have a thousand large ones.
+    static ObjectNode compacted(ObjectNode schema) {
+        var interner = new CompactTree.Interner();
+        schema.path("properties")
+                .properties()
+                .forEach(each -> each.setValue(interner.copy(each.getValue())));
+        return schema;
     }
 
     /// Marks a schema as that of a kind.

@@ -101,8 +101,12 @@ public final class ResourceHandler implements Handler {
     }
 
     private Reply notFound(ResourceCatalog catalog, RequestInfo.OfResource info) {
-        if (catalog.of(new GroupVersion(info.group(), info.version())).stream()
-                .anyMatch(each -> writer.supports(each.definition().kind()))) {
+        var version = new GroupVersion(info.group(), info.version());
+        if (catalog.fixed().stream()
+                .map(Resource::definition)
+                .anyMatch(each ->
+                        each.resource().groupVersion().equals(version)
+                                && writer.supports(each.kind()))) {
             throw RouteErrors.notFound();
         }
         new UnservedKinds(catalog)

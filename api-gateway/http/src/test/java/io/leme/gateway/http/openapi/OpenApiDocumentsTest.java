@@ -50,7 +50,7 @@ class OpenApiDocumentsTest extends EngineFixture {
         ObjectSchema metadata =
                 schemas.find(new GroupVersionKind("meta.k8s.io", "v1", "ObjectMeta")).orElseThrow();
         var kinds = new KindSchemas(schemas);
-        kinds.replaceCustom(
+        kinds.putCustom(
                 Map.of(
                         boats.kind(),
                         StructuralSchema.of("example.sea-port.v1.Boat", tree(BOAT), metadata)));

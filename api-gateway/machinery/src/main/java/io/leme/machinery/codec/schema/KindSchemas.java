@@ -5,16 +5,17 @@ import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.release.Features;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The schemas of built-in and custom kinds.
 ///
-/// Threads: any. The custom schemas are replaced as a whole.
+/// Threads: any.
 public final class KindSchemas implements SchemaCatalog {
     private final ProtobufSchemas builtIn;
     private final Features features;
     private final SettledParts settled = new SettledParts();
     private final ZeroFields zeroFields = new ZeroFields(settled);
-    private volatile Map<GroupVersionKind, ObjectSchema> custom = Map.of();
+    private final Map<GroupVersionKind, ObjectSchema> custom = new ConcurrentHashMap<>();
 
     /// For the newest release with its defaults.
     public KindSchemas(ProtobufSchemas builtIn) {
@@ -44,9 +45,14 @@ public final class KindSchemas implements SchemaCatalog {
         return builtIn;
     }
 
-    /// @param schemas of all custom kinds
-    public void replaceCustom(Map<GroupVersionKind, ObjectSchema> schemas) {
-        custom = Map.copyOf(schemas);
+    /// Adds or replaces the schemas of custom kinds.
+    public void putCustom(Map<GroupVersionKind, ObjectSchema> schemas) {
+        custom.putAll(schemas);
+    }
+
+    /// Removes those of the schemas that have not been replaced.
+    public void removeCustom(Map<GroupVersionKind, ObjectSchema> schemas) {
+        schemas.forEach(custom::remove);
         // Its entries would keep the replaced schemas in memory.
         settled.clear();
     }

@@ -8,72 +8,64 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceReflector;
-import io.leme.gateway.registry.SelectableField;
-import io.leme.gateway.registry.VersionConversion;
-import io.leme.gateway.registry.generic.ManagedFieldsTracker;
 import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.gateway.registry.generic.StoredResource;
 import io.leme.gateway.storage.CreatePrecondition;
-import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.schema.ObjectSchema;
+import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Serves custom resources: watches their definitions, and publishes a new catalog after each
-/// change.
+/// change. It works only on the definitions that have changed, and on those that wait for a name in
+/// their groups.
 ///
 /// Threads: one watches the definitions and publishes the catalogs. Terminating definitions are
 /// left to the [CustomResourceDefinitionFinalizer].
 public final class CustomResourceDefinitionController implements AutoCloseable {
-    private static final Logger LOG =
-            LoggerFactory.getLogger(CustomResourceDefinitionController.class);
+
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final GroupVersionResource DEFINITIONS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
-    private static final GroupVersionKind METADATA =
-            new GroupVersionKind("meta.k8s.io", "v1", "ObjectMeta");
+    private static final RequestContext CONTEXT =
+            RequestContext.GATEWAY.by("crd-status-controller");
 
-    private final ResourceCatalog builtIn;
-    private final ResourceDependencies parts;
-    private final CustomResourceStores stores;
+    /// This gives the most recent state, a bookmark at its end, and then all changes.
+    private static final ListOptions STATE_AND_CHANGES =
+            ListOptions.of(LabelSelector.EVERYTHING, "", true);
+
+    private static final long UNPUBLISHED = 0;
+
+    private final DefinedKinds kinds;
+    private final DefinitionNames names = new DefinitionNames();
     private final Consumer<ResourceCatalog> published;
     private final Resource definitions;
-    private final ObjectSchema metadata;
+    private final InstantSource clock;
     private final Activity activity;
-    private final ConversionWebhookCache webhooks;
     private final ResourceReflector follower;
     private final CustomResourceDefinitionFinalizer finalizer;
 
-    /// By the uid of the definition.
-    private final Map<String, DefinitionGeneration> generations = new HashMap<>();
-
-    /// Resource versions of the definitions in the last catalog. A watch reports each definition
-    /// separately, but one catalog contains all of them. Written by the starting thread, then only
-    /// by the thread that watches definitions.
-    private volatile List<Long> publishedVersions = List.of();
+    /// This has the resource versions of the definitions in the last catalog, by name. A definition
+    /// whose change has failed is [#UNPUBLISHED], so that the next watch repeats the change.
+    private final Map<String, Long> versions = new HashMap<>();
 
     private CustomResourceDefinitionController(
             ResourceCatalog builtIn,
@@ -83,20 +75,16 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             Consumer<ResourceCatalog> published,
             Activity activity) {
         this.activity = activity;
-        this.builtIn = builtIn;
-        this.parts = parts;
-        this.stores = new CustomResourceStores(stores);
+        this.kinds = new DefinedKinds(builtIn, parts, stores, services, activity);
         this.published = published;
+        this.clock = parts.clock();
         this.definitions = builtIn.find(DEFINITIONS).orElseThrow();
-        this.webhooks = new ConversionWebhookCache(services, parts.random());
-        this.metadata = parts.schemas().find(METADATA).orElseThrow();
         this.finalizer =
-                new CustomResourceDefinitionFinalizer(
-                        definitions, this::storedObjects, parts.clock());
+                new CustomResourceDefinitionFinalizer(definitions, kinds::storedObjects, clock);
         this.follower =
                 new ResourceReflector(
                         definitions,
-                        ListOptions.ALL,
+                        STATE_AND_CHANGES,
                         new ResourceReflector.Pauses(PAUSE, PAUSE),
                         "custom-kinds",
                         this::follow);
@@ -117,13 +105,16 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             ServiceResolver services,
             Consumer<ResourceCatalog> published,
             Activity activity) {
-        CustomResourceDefinitionController kinds =
+        var controller =
                 new CustomResourceDefinitionController(
                         builtIn, parts, stores, services, published, activity);
-        kinds.publish(
-                DefinitionStatuses.read(kinds.definitions, parts.clock().instant()).decided());
-        kinds.follower.start();
-        return kinds;
+        Map<String, Optional<ApiObject>> present = new HashMap<>();
+        for (ApiObject each : controller.definitions.listReadable("", ListOptions.ALL).items()) {
+            present.put(each.name().name(), Optional.of(each));
+        }
+        var _ = controller.publish(present);
+        controller.follower.start();
+        return controller;
     }
 
     @Override
@@ -132,166 +123,116 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         finalizer.close();
     }
 
+    /// Takes all changes that have arrived together. It decides nothing before it has seen its own
+    /// writes, because it could give a name away twice.
     private void follow(ObjectWatch open) throws InterruptedException {
-        while (open.next() instanceof WatchSignal.Changed) {
-            var statuses = DefinitionStatuses.read(definitions, parts.clock().instant());
-            // First, so that a client that waits for the condition Established finds the resource.
-            publish(statuses.decided());
-            if (activity.maintains()) {
-                statuses.write(definitions);
+        Map<String, Optional<ApiObject>> changes = new HashMap<>();
+        // A definition that the initial state lacks has been deleted.
+        versions.keySet().forEach(name -> changes.put(name, Optional.empty()));
+        boolean hasState = false;
+        long seen = 0;
+        long written = 0;
+        WatchSignal signal = open.next();
+        while (true) {
+            switch (signal) {
+                case WatchSignal.Changed(var type, var object, _) -> {
+                    changes.put(
+                            object.name().name(),
+                            type == WatchSignal.ChangeType.DELETED
+                                    ? Optional.empty()
+                                    : Optional.of(object));
+                    seen = Math.max(seen, object.resourceVersion());
+                }
+                case WatchSignal.Bookmark(long revision, boolean endOfState) -> {
+                    hasState |= endOfState;
+                    seen = Math.max(seen, revision);
+                }
+                case WatchSignal.Failed _, WatchSignal.Ended _ -> {
+                    return;
+                }
             }
+            WatchSignal ready = open.poll();
+            if (ready == null && hasState && seen >= written) {
+                // A client that waits for the condition Established must find the resource.
+                List<DefinitionNames.Naming> namings = publish(changes);
+                changes.clear();
+                written = activity.maintains() ? write(namings) : 0;
+            }
+            signal = ready == null ? open.next() : ready;
         }
     }
 
-    private void publish(List<ApiObject> present) {
-        List<Long> versions = present.stream().map(ApiObject::resourceVersion).toList();
-        if (versions.equals(publishedVersions)) {
-            return;
+    /// @param changes the newest states by name, which are empty for deleted definitions
+    /// @return the new decisions about names
+    private List<DefinitionNames.Naming> publish(Map<String, Optional<ApiObject>> changes) {
+        changes.values().removeIf(each -> each.filter(this::isDone).isPresent());
+        if (changes.isEmpty()) {
+            return List.of();
         }
-        List<Resource> resources = new ArrayList<>(builtIn.all());
-        Map<GroupVersionKind, ObjectSchema> schemas = new HashMap<>();
-        for (ApiObject definition : present) {
-            if (DefinitionNames.isRefused(definition.tree())) {
+        var slice = new TimeSlice();
+        changes.forEach((name, state) -> {
+            versions.put(name, UNPUBLISHED);
+            if (state.isEmpty()) {
+                names.remove(name);
+                kinds.remove(name);
+            } else if (names.put(state.get())) {
+                kinds.put(state.get());
+            }
+            slice.check();
+        });
+        List<DefinitionNames.Naming> namings = names.decide(clock.instant());
+        for (DefinitionNames.Naming each : namings) {
+            kinds.put(ApiObject.own(each.applied(), each.stored().resourceVersion()));
+            slice.check();
+        }
+        published.accept(kinds.catalog());
+        if (activity.maintains()) {
+            finalizer.follow(changes.values().stream().flatMap(Optional::stream).toList());
+        }
+        changes.forEach((name, state) ->
+                state.ifPresentOrElse(
+                        each -> versions.put(name, each.resourceVersion()),
+                        () -> versions.remove(name)));
+        return namings;
+    }
+
+    private boolean isDone(ApiObject definition) {
+        String name = definition.name().name();
+        return versions.getOrDefault(name, UNPUBLISHED) == definition.resourceVersion()
+                && !names.isWaiting(name);
+    }
+
+    /// Writes each status that differs. A definition that has changed meanwhile is left out,
+    /// because its change leads to a new decision.
+    ///
+    /// @return the revision of the last write, or 0
+    /// @throws ApiException the last failure, after all were tried
+    private long write(List<DefinitionNames.Naming> namings) {
+        long revision = 0;
+        ApiException last = null;
+        for (DefinitionNames.Naming each : namings) {
+            if (each.isStored()) {
                 continue;
             }
             try {
-                resources.addAll(serve(DefinitionNames.served(definition), schemas));
-            } catch (IllegalArgumentException unusable) {
-                LOG.warn(
-                        "Custom resource definition {} is not served: {}",
-                        definition.name(),
-                        unusable.getMessage());
+                Resource.Written result =
+                        definitions.update(
+                                CONTEXT,
+                                each.stored().name(),
+                                "status",
+                                each.applied(),
+                                WriteOptions.DEFAULT);
+                revision = Math.max(revision, result.object().resourceVersion());
+            } catch (ApiException failure) {
+                if (!failure.is(StatusReason.CONFLICT) && !failure.is(StatusReason.NOT_FOUND)) {
+                    last = failure;
+                }
             }
         }
-        endDeleted(present);
-        webhooks.evictUnused();
-        parts.schemas().replaceCustom(schemas);
-        published.accept(new ResourceCatalog(resources));
-        publishedVersions = versions;
-        if (activity.maintains()) {
-            finalizer.follow(present);
+        if (last != null) {
+            throw last;
         }
-    }
-
-    private List<Resource> serve(
-            ApiObject definition, Map<GroupVersionKind, ObjectSchema> schemas) {
-        List<Resource> resources = new ArrayList<>();
-        DefinitionGeneration generation = generation(definition);
-        ObjectNode tree = generation.shared(definition.tree());
-        CustomResourceDefinitionVersion stored = CustomResourceDefinitionVersion.stored(tree);
-        GroupResource resource = stored.definition().resource().groupResource();
-        var admitting = AdmittingDefinition.of(definition, resource);
-        ObjectStore objects = stores.of(strategy(stored)).withPrecondition(admitting);
-        // Field managers may have written in versions that are no longer served.
-        Map<String, VersionConversion> conversions = new HashMap<>();
-        for (CustomResourceDefinitionVersion version : stored.all()) {
-            schemas.put(version.kind(), version.schema(metadata));
-            conversions.put(
-                    version.kind().apiVersion(),
-                    isMigrated(tree, version, stored)
-                            ? VersionConversion.NONE
-                            : conversion(tree, version, stored));
-        }
-        ResourceDependencies guarded =
-                definition.meta().isTerminating() ? parts.withFirstPlugin(admitting) : parts;
-        List<SelectableField> fields = new ArrayList<>();
-        boolean convertible = activity.callsServers() || !hasWebhook(tree);
-        for (CustomResourceDefinitionVersion version :
-                convertible ? CustomResourceDefinitionVersion.served(tree) : List.of(stored)) {
-            if (builtIn.find(version.definition().resource()).isPresent()) {
-                // As in kube-apiserver, a built-in resource of the same name is served instead.
-                continue;
-            }
-
-            fields.addAll(version.definition().selectableFields());
-            var route =
-                    new CustomResourceCodec.Route(
-                            version.kind().apiVersion(),
-                            stored.kind().apiVersion(),
-                            conversion(tree, version, stored),
-                            isMigrated(tree, version, stored),
-                            !convertible);
-            resources.add(
-                    new StoredResource(
-                            strategy(version),
-                            generation.serve(
-                                    objects, route, version.definition().selectableFields()),
-                            new ManagedFieldsTracker(
-                                    parts.schemas(),
-                                    version.kind(),
-                                    conversions,
-                                    conversions.size() > 1 || definition.meta().generation() > 1,
-                                    stored.versionsWithStatus()),
-                            guarded));
-        }
-        stores.setSelectable(resource, fields);
-        return resources;
-    }
-
-    /// Begins a new generation if the definition has another `spec` than before.
-    private DefinitionGeneration generation(ApiObject definition) {
-        DefinitionGeneration known = generations.get(definition.meta().uid());
-        if (known != null && known.isOf(definition)) {
-            return known;
-        }
-        long first = 0;
-        if (known != null) {
-            ObjectStore objects =
-                    stores.of(strategy(CustomResourceDefinitionVersion.stored(definition.tree())));
-            long revision = objects.currentRevision();
-            known.endAt(revision);
-            // Without progress, the cache of a quiet kind would never reach the revision.
-            first = objects.supportsProgress() ? revision : 0;
-        }
-        var next = new DefinitionGeneration(definition, first, parts.schemas().settled());
-        generations.put(definition.meta().uid(), next);
-        return next;
-    }
-
-    private void endDeleted(List<ApiObject> present) {
-        Map<String, DefinitionGeneration> deleted = new HashMap<>(generations);
-        present.forEach(each -> deleted.remove(each.meta().uid()));
-        deleted.values().forEach(each -> each.endAt(Long.MAX_VALUE));
-        generations.keySet().removeAll(deleted.keySet());
-    }
-
-    /// Whether the definition says that all objects are stored in the served version.
-    private static boolean isMigrated(
-            ObjectNode definition,
-            CustomResourceDefinitionVersion served,
-            CustomResourceDefinitionVersion stored) {
-        return served.kind().equals(stored.kind())
-                && definition.at("/status/storedVersions").size() <= 1;
-    }
-
-    /// The conversion between the served and the storage version, without pruning.
-    private VersionConversion conversion(
-            ObjectNode definition,
-            CustomResourceDefinitionVersion served,
-            CustomResourceDefinitionVersion stored) {
-
-        if (!hasWebhook(definition) || !activity.callsServers()) {
-            return new NoneConversion(served.groupVersion(), stored.groupVersion());
-        }
-        return new WebhookConversion(
-                webhooks.clientFor(stored.kind(), definition.at("/spec/conversion/webhook")),
-                served.groupVersion().toString(),
-                stored.groupVersion().toString());
-    }
-
-    private static boolean hasWebhook(ObjectNode definition) {
-        return definition.at("/spec/conversion/strategy").asText("").equals("Webhook");
-    }
-
-    private CustomResourceStrategy strategy(CustomResourceDefinitionVersion version) {
-        return new CustomResourceStrategy(version, parts.schemas().settled(), parts.nanoTime());
-    }
-
-    /// The objects of a definition in their stored version, for the finalizer.
-    private Resource storedObjects(ApiObject definition) {
-        CustomResourceStrategy strategy =
-                strategy(CustomResourceDefinitionVersion.stored(definition.tree()));
-        return new StoredResource(strategy, stores.of(strategy), parts);
+        return revision;
     }
 
     /// The definition by which a create was admitted. While it waited for admission or for the
@@ -341,46 +282,6 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
                     resource,
                     name,
                     "create not allowed while custom resource definition is terminating");
-        }
-    }
-
-    /// A snapshot of the stored definitions, with the desired status of each.
-    private record DefinitionStatuses(List<ApiObject> stored, List<ApiObject> decided) {
-        private static final RequestContext CONTEXT =
-                RequestContext.GATEWAY.by("crd-status-controller");
-
-        static DefinitionStatuses read(Resource definitions, Instant now) {
-            List<ApiObject> stored = definitions.listReadable("", ListOptions.ALL).items();
-            return new DefinitionStatuses(stored, DefinitionNames.decide(stored, now));
-        }
-
-        /// Writes each status that differs. A definition that has changed meanwhile is left out,
-        /// because its change leads to a new decision.
-        ///
-        /// @throws ApiException the last failure, after all were tried
-        void write(Resource definitions) {
-            ApiException last = null;
-            for (int i = 0; i < stored.size(); i++) {
-                ApiObject definition = decided.get(i);
-                if (definition.tree().path("status").equals(stored.get(i).tree().path("status"))) {
-                    continue;
-                }
-                try {
-                    definitions.update(
-                            CONTEXT,
-                            definition.name(),
-                            "status",
-                            definition.copy(),
-                            WriteOptions.DEFAULT);
-                } catch (ApiException failure) {
-                    if (!failure.is(StatusReason.CONFLICT) && !failure.is(StatusReason.NOT_FOUND)) {
-                        last = failure;
-                    }
-                }
-            }
-            if (last != null) {
-                throw last;
-            }
         }
     }
 }

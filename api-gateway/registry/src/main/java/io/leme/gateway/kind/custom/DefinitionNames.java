@@ -4,53 +4,147 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which names definitions get, as the naming controller of kube-apiserver does: within a
 /// group, a name of a resource or kind belongs to the definition that has asked for it first. A
 /// definition is established once it has all its names, and stays so.
+///
+/// Threads: the one that builds the catalogs.
 public final class DefinitionNames {
     private static final List<String> FIELDS =
             List.of("plural", "singular", "shortNames", "kind", "listKind");
 
-    private final Map<Name, String> owners = new HashMap<>();
+    /// This has the definitions whose stored status has a name. There are several only after a
+    /// race.
+    private final Map<Name, Set<String>> holders = new HashMap<>();
+
+    private final Map<String, HeldNames> byDefinition = new HashMap<>();
+
+    /// This has the definitions that lack a name that they ask for, by group and name.
+    private final Map<String, Map<String, Waiting>> waiting = new HashMap<>();
+
+    private final Set<String> changedGroups = new HashSet<>();
 
     private record Name(String group, boolean ofKind, String text) {}
 
-    private DefinitionNames() {}
+    private record HeldNames(String group, List<Name> held) {}
 
-    /// Returns the definitions, each with the status that it should have, in the same order.
-    static List<ApiObject> decide(List<ApiObject> definitions, Instant now) {
-        // By their versions, so that all gateways decide alike, however many they have seen.
-        List<ApiObject> waiting =
-                definitions.stream()
-                        .filter(each -> !isSettled(each.tree()))
-                        .sorted(Comparator.comparingLong(ApiObject::resourceVersion))
-                        .toList();
-        if (waiting.isEmpty()) {
-            return definitions;
+    /// @param outline the parts of the definition that its names depend on
+    /// @param decided the status of the last decision, if there was one
+    private record Waiting(ApiObject stored, ObjectNode outline, @Nullable JsonNode decided) {}
+
+    /// The status that a stored definition should have.
+    ///
+    /// @param isStored whether it has that status already
+    record Naming(ApiObject stored, JsonNode status, boolean isStored) {
+        ObjectNode applied() {
+            return stored.copy().set("status", status.deepCopy());
         }
-        var names = new DefinitionNames();
-        definitions.forEach(each -> names.reserve(each.tree()));
-        Map<NamespacedName, ApiObject> decided = new HashMap<>();
-        for (ApiObject each : waiting) {
-            ObjectNode definition = each.copy();
-            names.accept(definition, now);
-            names.reserve(definition);
-            decided.put(each.name(), ApiObject.own(definition, each.resourceVersion()));
+    }
+
+    DefinitionNames() {}
+
+    /// Records the stored state of a definition.
+    ///
+    /// @return whether it has all its names; if not, the next [#decide] returns its status
+    boolean put(ApiObject definition) {
+        String own = definition.name().name();
+        remove(own);
+        ObjectNode outline = outline(definition);
+        String group = outline.at("/spec/group").asText("");
+        List<Name> held = held(outline);
+        byDefinition.put(own, new HeldNames(group, held));
+        held.forEach(name -> holders.computeIfAbsent(name, _ -> new TreeSet<>()).add(own));
+        changedGroups.add(group);
+        if (isSettled(outline)) {
+            return true;
         }
-        return definitions.stream().map(each -> decided.getOrDefault(each.name(), each)).toList();
+        waiting.computeIfAbsent(group, _ -> new HashMap<>())
+                .put(own, new Waiting(definition, outline, null));
+        return false;
+    }
+
+    void remove(String definition) {
+        HeldNames known = byDefinition.remove(definition);
+        if (known == null) {
+            return;
+        }
+        for (Name name : known.held()) {
+            holders.computeIfPresent(
+                    name, (_, all) -> all.remove(definition) && all.isEmpty() ? null : all);
+        }
+        waiting.computeIfPresent(
+                known.group(),
+                (_, all) -> all.remove(definition) != null && all.isEmpty() ? null : all);
+        changedGroups.add(known.group());
+    }
+
+    boolean isWaiting(String definition) {
+        HeldNames known = byDefinition.get(definition);
+        return known != null
+                && waiting.getOrDefault(known.group(), Map.of()).containsKey(definition);
+    }
+
+    /// Decides for the waiting definitions of the groups that have changed.
+    ///
+    /// @return the decisions that differ from the last ones
+    List<Naming> decide(Instant now) {
+        List<Naming> namings = new ArrayList<>();
+        Map<Name, String> granted = new HashMap<>();
+        for (String group : changedGroups) {
+            Map<String, Waiting> ofGroup = waiting.getOrDefault(group, new HashMap<>());
+            List<Waiting> inTurn = new ArrayList<>(ofGroup.values());
+            // They go by their versions, so that all gateways decide alike.
+            inTurn.sort(Comparator.comparingLong(each -> each.stored().resourceVersion()));
+            for (Waiting each : inTurn) {
+                String own = each.stored().name().name();
+                ObjectNode decided = each.outline().deepCopy();
+                accept(decided, name -> ownerOf(name, granted).orElse(own).equals(own), now);
+                held(decided).forEach(name -> granted.putIfAbsent(name, own));
+                JsonNode status = decided.path("status");
+                if (!status.equals(each.decided())) {
+                    ofGroup.put(own, new Waiting(each.stored(), each.outline(), status));
+                    namings.add(
+                            new Naming(
+                                    each.stored(),
+                                    status,
+                                    status.equals(each.outline().path("status"))));
+                }
+            }
+        }
+        changedGroups.clear();
+        return namings;
+    }
+
+    private Optional<String> ownerOf(Name name, Map<Name, String> granted) {
+        return holders.getOrDefault(name, Set.of()).stream()
+                .findFirst()
+                .or(() -> Optional.ofNullable(granted.get(name)));
+    }
+
+    private static ObjectNode outline(ApiObject definition) {
+        ObjectNode tree = definition.tree();
+        ObjectNode outline = tree.objectNode();
+        outline.putObject("spec")
+                .put("group", tree.at("/spec/group").asText(""))
+                .set("names", tree.at("/spec/names"));
+        copy(tree, outline, "status");
+        return outline;
     }
 
     /// Whether a definition is not served, because it has never had all its names.
@@ -88,26 +182,22 @@ public final class DefinitionNames {
                 : JsonNodeFactory.instance.objectNode().put("plural", "").put("kind", "");
     }
 
-    private void reserve(ObjectNode definition) {
+    private static List<Name> held(ObjectNode definition) {
         ObjectNode accepted = accepted(definition);
-        for (String field : FIELDS) {
-            names(definition, accepted, field)
-                    .forEach(name -> owners.putIfAbsent(name, ObjectMeta.of(definition).name()));
-        }
+        return FIELDS.stream()
+                .flatMap(field -> names(definition, accepted, field).stream())
+                .toList();
     }
 
-    private void accept(ObjectNode definition, Instant now) {
+    private static void accept(ObjectNode definition, Predicate<Name> isAvailable, Instant now) {
         JsonNode wanted = definition.at("/spec/names");
         ObjectNode accepted = accepted(definition);
-        String own = ObjectMeta.of(definition).name();
         var naming = CustomResourceDefinitionCondition.NAMES_ACCEPTED;
         for (String field : FIELDS) {
             Set<Name> held = new HashSet<>(names(definition, accepted, field));
             List<String> taken =
                     names(definition, wanted, field).stream()
-                            .filter(name ->
-                                    !held.contains(name)
-                                            && !owners.getOrDefault(name, own).equals(own))
+                            .filter(name -> !held.contains(name) && !isAvailable.test(name))
                             .map(Name::text)
                             .toList();
             if (taken.isEmpty()) {

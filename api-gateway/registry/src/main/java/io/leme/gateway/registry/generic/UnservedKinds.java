@@ -45,19 +45,19 @@ public record UnservedKinds(ResourceCatalog catalog) {
                 .map(spec ->
                         new GroupVersion(
                                 spec.path("group").asText(), spec.path("version").asText()))
-                .filter(each -> catalog.of(each).isEmpty())
+                .filter(each -> !catalog.serves(each))
                 .toList();
     }
 
     /// @param missing a resource that the catalog lacks
     /// @throws ApiException if it may be such a kind
     public void requireAbsent(GroupVersionResource missing) {
-        if (catalog.of(missing.groupVersion()).isEmpty()) {
+        if (!catalog.serves(missing.groupVersion())) {
             var _ = find(API_SERVICES, missing.version() + "." + missing.group());
         }
         String name = definitionName(missing);
         find(DEFINITIONS, name)
-                .filter(_ -> !servedNames().contains(name))
+                .filter(_ -> catalog.versionsOf(missing.groupResource()).isEmpty())
                 .ifPresent(UnservedKinds::requireInactive);
     }
 

@@ -214,7 +214,7 @@ class WriteShortcutsTest {
             ObjectSchema metadata =
                     schemas.find(new GroupVersionKind("meta.k8s.io", "v1", "ObjectMeta"))
                             .orElseThrow();
-            schemas.replaceCustom(Map.of(version.kind(), version.schema(metadata)));
+            schemas.putCustom(Map.of(version.kind(), version.schema(metadata)));
             var strategy = new CustomResourceStrategy(version, schemas.settled(), () -> 0);
             resource =
                     new StoredResource(

@@ -9,6 +9,7 @@ import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.workqueue.Backoff;
@@ -18,12 +19,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -40,12 +41,16 @@ public final class GarbageCollector implements AutoCloseable {
     private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(10));
     private static final int WORKERS = 2;
 
-    private final GarbageCollectorClient client = new GarbageCollectorClient();
+    private final GarbageCollectorClient client;
     private final OwnerGraph graph = new OwnerGraph();
     private final Map<GroupResource, ResourceMonitor> monitors = new HashMap<>();
 
     /// The kinds whose initial list is not complete.
     private final Set<GroupKind> unsynced = new HashSet<>();
+
+    /// These objects had work left when they were last queued, and may wait for a kind to be
+    /// listed.
+    private final Set<String> unsettled = new HashSet<>();
 
     /// Holds uids of the graph.
     private final WorkQueue<String> queue =
@@ -57,7 +62,8 @@ public final class GarbageCollector implements AutoCloseable {
     /// The uids of owners whose dependents were not all known when they were to be released.
     private final Set<String> delayed = ConcurrentHashMap.newKeySet();
 
-    private GarbageCollector(Predicate<String> hasUnreadable) {
+    private GarbageCollector(Predicate<String> hasUnreadable, GarbageCollectorClient client) {
+        this.client = client;
         this.hasUnreadable = hasUnreadable;
     }
 
@@ -66,25 +72,37 @@ public final class GarbageCollector implements AutoCloseable {
     /// @param hasUnreadable whether a namespace, or the cluster for an empty one, has a value that
     ///   can't be read
     public static GarbageCollector start(ResourceCatalog catalog, Predicate<String> hasUnreadable) {
-        GarbageCollector collector = new GarbageCollector(hasUnreadable);
+        return start(catalog, hasUnreadable, _ -> _ -> false);
+    }
+
+    /// Starts a collector that does not search each kind for the dependents of an owner.
+    ///
+    /// @param emptyIn finds, by a live read, resources that have no object in a namespace
+    public static GarbageCollector start(
+            ResourceCatalog catalog,
+            Predicate<String> hasUnreadable,
+            Function<String, Predicate<Resource>> emptyIn) {
+        var collector = new GarbageCollector(hasUnreadable, new GarbageCollectorClient(emptyIn));
         collector.follow(catalog);
         return collector;
     }
 
     /// Follows the objects of the kinds of this catalog from now on, and of no others.
     public synchronized void follow(ResourceCatalog catalog) {
-        client.setCatalog(catalog);
-        Map<GroupResource, Resource> wanted = new LinkedHashMap<>();
-        for (Resource resource : catalog.all()) {
-            if (GarbageCollectorClient.isCollected(resource)) {
-                wanted.putIfAbsent(resource.definition().resource().groupResource(), resource);
-            }
-        }
-        for (ResourceMonitor monitor : List.copyOf(monitors.values())) {
-            if (wanted.remove(monitor.groupResource()) == null) {
+        Map<GroupResource, Resource> wanted = new HashMap<>();
+        for (GroupVersionResource changed : client.setCatalog(catalog)) {
+            GroupResource name = changed.groupResource();
+            Optional<Resource> served =
+                    catalog.versionsOf(name).stream()
+                            .filter(GarbageCollectorClient::isCollected)
+                            .findFirst();
+            ResourceMonitor monitor = monitors.get(name);
+            if (monitor == null) {
+                served.ifPresent(resource -> wanted.put(name, resource));
+            } else if (served.isEmpty()) {
                 monitor.close();
                 listed(monitor, Set.of());
-                monitors.remove(monitor.groupResource());
+                monitors.remove(name);
             }
         }
         wanted.forEach((name, resource) -> {
@@ -126,11 +144,9 @@ public final class GarbageCollector implements AutoCloseable {
     /// The initial list of a monitor is complete: these are its objects.
     private synchronized void listed(ResourceMonitor monitor, Set<String> uids) {
         if (isCurrent(monitor)) {
-            Set<String> missing = graph.of(monitor.resource());
-            missing.removeAll(uids);
-            missing.forEach(this::remove);
+            graph.missingFrom(monitor.resource(), uids).forEach(this::remove);
             if (unsynced.remove(monitor.groupKind())) {
-                graph.candidates().forEach(each -> enqueue(each.uid()));
+                List.copyOf(unsettled).forEach(this::enqueue);
             }
         }
     }
@@ -142,6 +158,7 @@ public final class GarbageCollector implements AutoCloseable {
 
     private void remove(String uid) {
         queue.remove(uid);
+        unsettled.remove(uid);
         delayed.remove(uid);
         graph.remove(uid).ifPresent(node -> node.owners().forEach(owner -> enqueue(owner.uid())));
         graph.dependentsOf(uid).forEach(each -> enqueue(each.uid()));
@@ -156,11 +173,14 @@ public final class GarbageCollector implements AutoCloseable {
     /// Empty if the object needs no work. Its owners are not looked up one by one while their kinds
     /// are still being listed.
     private synchronized Optional<OwnerGraphNode> due(String uid) {
-        return graph.find(uid)
-                .filter(node -> !graph.isSettled(node))
-                .filter(node ->
-                        node.owners().stream()
-                                .noneMatch(owner -> unsynced.contains(owner.groupKind())));
+        Optional<OwnerGraphNode> found = graph.find(uid).filter(node -> !graph.isSettled(node));
+        if (found.isPresent()) {
+            unsettled.add(uid);
+        } else {
+            unsettled.remove(uid);
+        }
+        return found.filter(node ->
+                node.owners().stream().noneMatch(owner -> unsynced.contains(owner.groupKind())));
     }
 
     private synchronized <T> T locked(Supplier<T> read) {

@@ -12,7 +12,9 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
@@ -31,8 +33,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// Reads and changes objects for the collector. Each operation is idempotent.
 final class GarbageCollectorClient {
@@ -54,9 +59,8 @@ final class GarbageCollectorClient {
                     true,
                     Optional.of(true));
 
-    private volatile Map<String, Resource> byKind = Map.of();
-    private volatile Map<GroupResource, Resource> byName = Map.of();
-    private volatile UnservedKinds unserved = new UnservedKinds(new ResourceCatalog(List.of()));
+    private final Function<String, Predicate<Resource>> emptyIn;
+    private volatile ResourceCatalog catalog = new ResourceCatalog(List.of());
 
     /// What the store says of an owner.
     enum OwnerState {
@@ -68,26 +72,20 @@ final class GarbageCollectorClient {
         UNKNOWN
     }
 
-    /// @param catalog the current catalog
-    void setCatalog(ResourceCatalog catalog) {
-        Map<String, Resource> kinds = new HashMap<>();
-        Map<GroupResource, Resource> names = new HashMap<>();
-        for (Resource resource : catalog.all()) {
-            GroupVersionKind kind = resource.definition().kind();
-            kinds.putIfAbsent(kind.apiVersion() + "/" + kind.kind(), resource);
-            // Kubernetes also finds an owner whose kind is written in lower case.
-            kinds.putIfAbsent(
-                    kind.apiVersion() + "/" + kind.kind().toLowerCase(Locale.ROOT), resource);
-            names.putIfAbsent(resource.definition().resource().groupResource(), resource);
-        }
-        byKind = kinds;
-        byName = names;
-        unserved = new UnservedKinds(catalog);
+    GarbageCollectorClient(Function<String, Predicate<Resource>> emptyIn) {
+        this.emptyIn = emptyIn;
+    }
+
+    /// @return the paths of the resources that have changed
+    Set<GroupVersionResource> setCatalog(ResourceCatalog current) {
+        Set<GroupVersionResource> changed = current.changedSince(catalog);
+        catalog = current;
+        return changed;
     }
 
     boolean knowsAllKinds() {
         try {
-            unserved.requireNone();
+            new UnservedKinds(catalog).requireNone();
             return true;
         } catch (ApiException notAll) {
             return false;
@@ -138,10 +136,16 @@ final class GarbageCollectorClient {
     }
 
     private List<Resource> dependentResources(OwnerGraphNode owner) {
+        String namespace = owner.name().namespace();
+        Predicate<Resource> isEmpty = namespace.isEmpty() ? _ -> false : emptyIn.apply(namespace);
+        Map<GroupResource, Resource> byName = new HashMap<>();
+        for (Resource each : catalog.all()) {
+            byName.putIfAbsent(each.definition().resource().groupResource(), each);
+        }
         return byName.values().stream()
                 .filter(GarbageCollectorClient::isCollected)
-                .filter(each ->
-                        owner.name().namespace().isEmpty() || each.definition().namespaced())
+                .filter(each -> namespace.isEmpty() || each.definition().namespaced())
+                .filter(isEmpty.negate())
                 .toList();
     }
 
@@ -153,8 +157,24 @@ final class GarbageCollectorClient {
     /// The current resource of a node: the stored version of a custom kind may have changed since
     /// the collector began to follow it.
     private Resource currentResource(OwnerGraphNode node) {
-        Resource followed = node.resource();
-        return byName.getOrDefault(followed.definition().resource().groupResource(), followed);
+        return versionsOf(node.resource()).stream().findFirst().orElse(node.resource());
+    }
+
+    private List<Resource> versionsOf(Resource resource) {
+        return catalog.versionsOf(resource.definition().resource().groupResource());
+    }
+
+    /// Kubernetes also finds an owner whose kind is written in lower case.
+    private Optional<Resource> resourceOf(OwnerGraphNode.Owner owner) {
+        for (Resource each : catalog.of(GroupVersion.parse(owner.apiVersion()))) {
+            GroupVersionKind kind = each.definition().kind();
+            if ((kind.kind().equals(owner.kind())
+                            || kind.kind().toLowerCase(Locale.ROOT).equals(owner.kind()))
+                    && kind.apiVersion().equals(owner.apiVersion())) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     /// Reads the owner that a dependent names from the store.
@@ -164,7 +184,7 @@ final class GarbageCollectorClient {
     OwnerState stateOf(
             OwnerGraphNode.Owner owner, OwnerGraphNode dependent, Optional<Resource> former) {
         Resource resource =
-                Optional.ofNullable(byKind.get(owner.apiVersion() + "/" + owner.kind()))
+                resourceOf(owner)
                         .or(() -> former.filter(each -> isWithdrawnKindOf(owner, each)))
                         .orElse(null);
         if (resource == null) {
@@ -189,7 +209,7 @@ final class GarbageCollectorClient {
 
     private boolean isWithdrawnKindOf(OwnerGraphNode.Owner owner, Resource resource) {
         return resource.definition().kind().groupKind().equals(owner.groupKind())
-                && !byName.containsKey(resource.definition().resource().groupResource());
+                && versionsOf(resource).isEmpty();
     }
 
     /// Does nothing if the object has changed since the node was read, because it may have been

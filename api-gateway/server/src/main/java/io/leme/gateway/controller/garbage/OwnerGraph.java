@@ -2,7 +2,6 @@ package io.leme.gateway.controller.garbage;
 
 import io.leme.gateway.registry.Resource;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.stream.Stream;
 /// lock.
 final class OwnerGraph {
     private final Map<String, OwnerGraphNode> nodes = new HashMap<>();
+    private final Map<Resource, Integer> counts = new HashMap<>();
     private final Map<String, Set<String>> dependents = new HashMap<>();
 
     /// The resources of the owners that have left the graph, by uid, while they have dependents.
@@ -22,6 +22,10 @@ final class OwnerGraph {
     void put(OwnerGraphNode changed) {
         OwnerGraphNode node = withSharedOwners(changed);
         OwnerGraphNode before = nodes.put(node.uid(), node);
+        count(node, 1);
+        if (before != null) {
+            count(before, -1);
+        }
         if (before != null && before.owners().equals(node.owners())) {
             return;
         }
@@ -62,6 +66,7 @@ final class OwnerGraph {
     Optional<OwnerGraphNode> remove(String uid) {
         Optional<OwnerGraphNode> removed = Optional.ofNullable(nodes.remove(uid));
         removed.ifPresent(node -> {
+            count(node, -1);
             node.owners().forEach(owner -> unlink(owner.uid(), uid));
             if (dependents.containsKey(uid)) {
                 departed.put(uid, node.resource());
@@ -91,18 +96,26 @@ final class OwnerGraph {
         return dependents.getOrDefault(uid, Set.of()).stream().map(nodes::get);
     }
 
-    List<OwnerGraphNode> candidates() {
-        return nodes.values().stream().filter(node -> !isSettled(node)).toList();
+    /// Returns the uids of a resource's objects that a list lacks. It searches the graph only if
+    /// there are any.
+    List<String> missingFrom(Resource resource, Set<String> listed) {
+        long known =
+                listed.stream()
+                        .flatMap(uid -> find(uid).stream())
+                        .filter(node -> node.resource().equals(resource))
+                        .count();
+        if (known == counts.getOrDefault(resource, 0)) {
+            return List.of();
+        }
+        return nodes.values().stream()
+                .filter(node -> node.resource().equals(resource) && !listed.contains(node.uid()))
+                .map(OwnerGraphNode::uid)
+                .toList();
     }
 
-    /// The uids of a resource's objects.
-    Set<String> of(Resource resource) {
-        Set<String> uids = new HashSet<>();
-        nodes.forEach((uid, node) -> {
-            if (node.resource().equals(resource)) {
-                uids.add(uid);
-            }
-        });
-        return uids;
+    private void count(OwnerGraphNode node, int added) {
+        if (counts.merge(node.resource(), added, Integer::sum) == 0) {
+            counts.remove(node.resource());
+        }
     }
 }

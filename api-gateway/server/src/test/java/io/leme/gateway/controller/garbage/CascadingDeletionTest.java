@@ -80,7 +80,7 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
         var owner =
                 new OwnerGraphNode.Owner(
                         uid.equals("same") ? actual : uid, apiVersion, kind, name, false);
-        var client = new GarbageCollectorClient();
+        var client = new GarbageCollectorClient(_ -> _ -> false);
         client.setCatalog(catalog);
 
         assertThat(
@@ -95,7 +95,7 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
     void anUnreadableOwnerIsNotAbsent() {
         keys.put("/registry/secrets/default/gone", new byte[] {1}, 0);
         var leaf = OwnerGraphNode.of(configMaps, map("leaf", "", GONE));
-        var client = new GarbageCollectorClient();
+        var client = new GarbageCollectorClient(_ -> _ -> false);
         client.setCatalog(catalog);
 
         assertThatThrownBy(() -> client.stateOf(leaf.owners().getFirst(), leaf, Optional.empty()))

@@ -85,7 +85,7 @@ class GarbageCollectorTest {
         create(CONFIG_MAPS, "ConfigMap", "orphan", GONE);
         var maps = catalog.find(CONFIG_MAPS).orElseThrow();
         var stale = OwnerGraphNode.of(maps, maps.get(new NamespacedName("default", "orphan"), ""));
-        var client = new GarbageCollectorClient();
+        var client = new GarbageCollectorClient(_ -> _ -> false);
         client.removeOwnerReference(stale, GONE);
 
         client.delete(stale, PropagationPolicy.BACKGROUND);

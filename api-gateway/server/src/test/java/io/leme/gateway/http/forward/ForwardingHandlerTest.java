@@ -154,7 +154,7 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
 
         var settings =
                 new NamespaceControllerSettings(
-                        true, false, Optional.empty(), servers::servesNothing);
+                        true, false, Optional.empty(), servers::servesNothing, _ -> _ -> false);
         try (var _ = NamespaceController.start(() -> all, settings, Duration.ZERO, () -> NOW)) {
             assertEventually(() ->
                     assertThat(names(namespaces.list("", ListOptions.ALL))).doesNotContain("port"));
