@@ -91,13 +91,12 @@ final class LaneAdmission {
         Account account = accountOf(proposal);
         account.usedInPeriod = true;
         long cost = cost(proposal, account);
-        if (account.admittedCost + account.heldBytes + cost > FLOW_ALLOWANCE) {
+        if (account.admittedCost + account.heldBytes + cost > FLOW_ALLOWANCE
+                || lightCostByIdentity.getOrDefault(flow.identity(), 0L) + cost
+                        > IDENTITY_ALLOWANCE) {
             account.heavyPeriods = 2;
         }
-        if (account.heavyPeriods == 0
-                && account.heldBytes == 0
-                && lightCostByIdentity.getOrDefault(flow.identity(), 0L) + cost
-                        <= IDENTITY_ALLOWANCE) {
+        if (account.heavyPeriods == 0 && account.heldBytes == 0) {
             admit(proposal, account, new Charge(cost, false));
             return true;
         }

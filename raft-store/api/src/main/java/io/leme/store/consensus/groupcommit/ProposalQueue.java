@@ -117,7 +117,8 @@ final class ProposalQueue {
 
     void applied(InFlightEntry entry) {
         long flightNanos = entry.appliedNanos - entry.leftNanos;
-        budget.entryApplied(flightNanos);
+        long applyCost = (entry.appliedNanos - entry.applyingNanos) / WriteBudget.NANOS_PER_BYTE;
+        budget.entryApplied(Math.max(entry.bytes, applyCost), flightNanos);
         entry.proposals.forEach(proposal -> laneOf(proposal).applied(proposal, flightNanos));
     }
 

@@ -97,6 +97,19 @@ class FairProposalsTest {
     }
 
     @Test
+    void theBudgetGrowsWhenTheDiskBecomesSlow() {
+        for (int window = 0; window < 2; window++) {
+            pass(WriteBudget.WINDOW);
+            var _ = proposals.propose(SMALL);
+            ticker.advance(Duration.ofMillis(50));
+            applyNext(0);
+        }
+        flood(LARGE, 10);
+
+        assertThat(commandsUntil(propose(SMALL, quiet))).isEqualTo(11);
+    }
+
+    @Test
     void commandsThatWereSlowToApplyLeaveOneByOne() {
         flood(PREFIX, 50);
         IntStream.range(0, 10).forEach(_ -> applyNext(50));
@@ -201,6 +214,7 @@ class FairProposalsTest {
     private void applyNext(int millisPerCommand) {
         Envelope entry = log.entry(applied++);
         log.end(new Outcome.Committed());
+        proposals.applying();
         IntConsumer executed = proposals.executing(entry);
         for (int i = 0; i < entry.commands().size(); i++) {
             ticker.advance(Duration.ofMillis(millisPerCommand));
