@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Belongs to the connection's event loop.
 public final class BandwidthPings {
     static final long PAYLOAD = 0x02041010_090e0707L;
-    static final Duration MAX_DELAY = Duration.ofMillis(250);
+    static final Duration MAX_DELAY = Duration.ofSeconds(1);
 
     /// After so many bytes the client may need a larger window.
     static final int MAX_BYTES = 256 << 10;

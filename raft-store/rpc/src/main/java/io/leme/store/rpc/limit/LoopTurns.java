@@ -14,8 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Makes the connections of an event loop take turns. In one turn of the loop, each connection
-/// reads one buffer and writes at most [#WRITE_BYTES].
+/// Makes the connections of an event loop take turns. A connection lets the loop serve the others
+/// after it has read one buffer, or written [#WRITE_BYTES].
 public final class LoopTurns {
     /// Encrypting and sending so many bytes takes about half a millisecond.
     public static final int WRITE_BYTES = 256 << 10;

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /// Reads the values of versions that are next to each other by revision, when the first is needed.
@@ -29,7 +28,7 @@ final class OldVersionGroup {
 
     private final Reader rows;
     private final List<Version> versions;
-    private final Map<Version, Bytes> ofRuns = new IdentityHashMap<>();
+    private final IdentityHashMap<Version, Bytes> ofRuns = new IdentityHashMap<>();
     private boolean runsRead;
 
     private OldVersionGroup(Reader rows, List<Version> versions) {
