@@ -60,10 +60,6 @@ public final class IndexedBatch implements Reader {
         put(table, key, (ByteSource) value);
     }
 
-    public void append(Table table, Bytes key, Bytes value) {
-        append(table, key, (ByteSource) value);
-    }
-
     public void delete(Table table, Bytes key) {
         changesOf(table).put(key, new Change(null));
     }
@@ -71,6 +67,10 @@ public final class IndexedBatch implements Reader {
     /// Puts a row that is not read before the batch is written.
     public void append(Table table, Bytes key, ByteSource value) {
         batch.put(table, key, value);
+    }
+
+    public void append(Table table, Bytes key, Bytes value) {
+        append(table, key, (ByteSource) value);
     }
 
     @Override

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// Appends entries to the log of this member, which must lead. Calls Ratis' division directly:
 /// through the server's client API every entry would pass two more threads.
 public final class LocalAppend {
-
     private final RaftServer.Division division;
     private final RaftClientAsynchronousProtocol log;
     private final AtomicLong calls = new AtomicLong();

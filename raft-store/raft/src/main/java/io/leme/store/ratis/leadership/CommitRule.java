@@ -128,11 +128,14 @@ final class CommitRule {
     /// log before it can be read, so that the last ones may be missing here although they are on
     /// disk. One of them may change the members, and Ratis has to commit it.
     static boolean arePlain(LogEntryHeader[] entries, long count) {
+        if (entries.length != count) {
+            return false;
+        }
         for (LogEntryHeader entry : entries) {
             if (entry.getLogEntryBodyCase() != LogEntryBodyCase.STATEMACHINELOGENTRY) {
                 return false;
             }
         }
-        return entries.length == count;
+        return true;
     }
 }

@@ -143,7 +143,6 @@ final class RowCache {
 
     /// The slot of `key`, or a negative number if it is not cached.
     private int find(Bytes key, long hash) {
-
         int first = bucketOf(hash);
         for (int slot = first; slot < first + SLOTS_PER_BUCKET; slot++) {
             long slotValue = slots[slot];
