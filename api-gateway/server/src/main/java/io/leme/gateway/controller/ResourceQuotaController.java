@@ -54,7 +54,7 @@ public final class ResourceQuotaController implements AutoCloseable {
     private final WorkQueue<String> queue;
     private final Supplier<ResourceCatalog> catalogs;
     private final Set<String> namespacesWithQuotas = ConcurrentHashMap.newKeySet();
-    private final Map<GroupResource, ResourceReflector> followers = new HashMap<>();
+    private final Map<GroupResource, FollowedKind> followers = new HashMap<>();
     private final Map<String, Long> lastDurationNanos = new ConcurrentHashMap<>();
     private ResourceCatalog latest = new ResourceCatalog(List.of());
 
@@ -64,6 +64,8 @@ public final class ResourceQuotaController implements AutoCloseable {
     private @Nullable ResourceReflector quotas;
     private boolean objectsFollowed;
     private boolean closed;
+
+    private record FollowedKind(FollowedResource resource, ResourceReflector reflector) {}
 
     /// @param catalogs supplies the current catalog
     /// @param clock for the grace periods of deleted pods
@@ -123,12 +125,17 @@ public final class ResourceQuotaController implements AutoCloseable {
                     latest.versionsOf(name).stream()
                             .filter(each -> isCounted(each.definition()))
                             .findFirst();
-            if (served.isEmpty()) {
-                Optional.ofNullable(followers.remove(name)).ifPresent(ResourceReflector::close);
-            } else if (!closed && !followers.containsKey(name)) {
+            FollowedKind known = followers.get(name);
+            if (known != null && served.isPresent()) {
+                known.resource().replaceBy(served.get());
+            } else if (known != null) {
+                known.reflector().close();
+                followers.remove(name);
+            } else if (!closed && served.isPresent()) {
+                var resource = new FollowedResource(served.get());
                 ResourceReflector follower =
-                        follower(served.get(), "quota-" + name, open -> handleObjects(name, open));
-                followers.put(name, follower);
+                        follower(resource, "quota-" + name, open -> handleObjects(name, open));
+                followers.put(name, new FollowedKind(resource, follower));
                 follower.start();
             }
         }
@@ -159,7 +166,7 @@ public final class ResourceQuotaController implements AutoCloseable {
         if (quotas != null) {
             quotas.close();
         }
-        followers.values().forEach(ResourceReflector::close);
+        followers.values().forEach(each -> each.reflector().close());
     }
 
     private void handleQuotas(ObjectWatch open) throws InterruptedException {

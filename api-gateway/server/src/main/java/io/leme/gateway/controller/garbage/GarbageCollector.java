@@ -1,5 +1,6 @@
 package io.leme.gateway.controller.garbage;
 
+import io.leme.gateway.controller.FollowedResource;
 import io.leme.gateway.controller.garbage.GarbageCollectorClient.OwnerState;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -99,14 +100,16 @@ public final class GarbageCollector implements AutoCloseable {
             ResourceMonitor monitor = monitors.get(name);
             if (monitor == null) {
                 served.ifPresent(resource -> wanted.put(name, resource));
-            } else if (served.isEmpty()) {
+            } else if (served.isPresent()) {
+                monitor.resource.replaceBy(served.get());
+            } else {
                 monitor.close();
                 listed(monitor, Set.of());
                 monitors.remove(name);
             }
         }
         wanted.forEach((name, resource) -> {
-            var monitor = new ResourceMonitor(resource, this);
+            var monitor = new ResourceMonitor(new FollowedResource(resource), this);
             monitors.put(name, monitor);
             unsynced.add(monitor.groupKind());
             monitor.start();
@@ -302,14 +305,14 @@ public final class GarbageCollector implements AutoCloseable {
     private static final class ResourceMonitor implements AutoCloseable {
         private static final Duration PAUSE = Duration.ofSeconds(1);
 
-        private final Resource resource;
+        private final FollowedResource resource;
         private final GarbageCollector collector;
         private final ResourceReflector follower;
 
         /// The graph has all changes before this revision.
         private volatile long revision;
 
-        ResourceMonitor(Resource resource, GarbageCollector collector) {
+        ResourceMonitor(FollowedResource resource, GarbageCollector collector) {
             this.resource = resource;
             this.collector = collector;
             this.follower =

@@ -154,16 +154,6 @@ final class GarbageCollectorClient {
                 && resource.definition().isGarbageCollected();
     }
 
-    /// The current resource of a node: the stored version of a custom kind may have changed since
-    /// the collector began to follow it.
-    private Resource currentResource(OwnerGraphNode node) {
-        return versionsOf(node.resource()).stream().findFirst().orElse(node.resource());
-    }
-
-    private List<Resource> versionsOf(Resource resource) {
-        return catalog.versionsOf(resource.definition().resource().groupResource());
-    }
-
     /// Kubernetes also finds an owner whose kind is written in lower case.
     private Optional<Resource> resourceOf(OwnerGraphNode.Owner owner) {
         for (Resource each : catalog.of(GroupVersion.parse(owner.apiVersion()))) {
@@ -209,7 +199,7 @@ final class GarbageCollectorClient {
 
     private boolean isWithdrawnKindOf(OwnerGraphNode.Owner owner, Resource resource) {
         return resource.definition().kind().groupKind().equals(owner.groupKind())
-                && versionsOf(resource).isEmpty();
+                && catalog.versionsOf(resource.definition().resource().groupResource()).isEmpty();
     }
 
     /// Does nothing if the object has changed since the node was read, because it may have been
@@ -224,7 +214,7 @@ final class GarbageCollectorClient {
                         Long.toString(node.resourceVersion()),
                         Optional.empty(),
                         Optional.of(policy));
-        return ControllerWrites.delete(currentResource(node), COLLECTOR, node.name(), options);
+        return ControllerWrites.delete(node.resource(), COLLECTOR, node.name(), options);
     }
 
     /// Removes the reference to an owner from a dependent.
@@ -274,8 +264,7 @@ final class GarbageCollectorClient {
                     edit.accept(object);
                 });
         try {
-            currentResource(node)
-                    .patch(COLLECTOR, node.name(), "", patch, ControllerWrites.OPTIONS);
+            node.resource().patch(COLLECTOR, node.name(), "", patch, ControllerWrites.OPTIONS);
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
         }
@@ -285,8 +274,7 @@ final class GarbageCollectorClient {
     private void requireSame(OwnerGraphNode node, ObjectNode current) {
         if (!ObjectMeta.of(current).uid().equals(node.uid())) {
             throw ApiErrors.notFound(
-                    currentResource(node).definition().resource().groupResource(),
-                    node.name().name());
+                    node.resource().definition().resource().groupResource(), node.name().name());
         }
     }
 }

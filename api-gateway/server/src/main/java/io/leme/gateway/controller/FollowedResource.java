@@ -1,0 +1,63 @@
+package io.leme.gateway.controller;
+
+import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.storage.ObjectWatch;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.patch.ObjectPatch;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.option.WriteOptions;
+
+/// A resource as a controller holds it from one catalog to the next. It passes the verbs of
+/// controllers to the latest instance, because an earlier one would keep the schemas of a changed
+/// definition in memory. Its own definition stays the first.
+///
+/// Threads: any.
+public final class FollowedResource implements Resource {
+    private final ResourceDefinition definition;
+    private volatile Resource latest;
+
+    public FollowedResource(Resource first) {
+        this.definition = first.definition();
+        this.latest = first;
+    }
+
+    public void replaceBy(Resource next) {
+        latest = next;
+    }
+
+    @Override
+    public ResourceDefinition definition() {
+        return definition;
+    }
+
+    @Override
+    public ApiObject get(NamespacedName name, String resourceVersion) {
+        return latest.get(name, resourceVersion);
+    }
+
+    @Override
+    public ObjectWatch watchStored(String namespace, ListOptions options) {
+        return latest.watchStored(namespace, options);
+    }
+
+    @Override
+    public Written patch(
+            RequestContext context,
+            NamespacedName name,
+            String subresource,
+            ObjectPatch patch,
+            WriteOptions options) {
+        return latest.patch(context, name, subresource, patch, options);
+    }
+
+    @Override
+    public DeleteResult delete(
+            RequestContext context, NamespacedName name, ApiDeleteOptions options) {
+        return latest.delete(context, name, options);
+    }
+}
