@@ -20,11 +20,17 @@ import io.leme.client.config.Endpoint;
 import io.leme.client.config.Timing;
 import io.leme.client.config.TlsMaterial;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -33,16 +39,21 @@ import org.jspecify.annotations.Nullable;
 
 /// Creates the gRPC channels of one client, with its TLS and keepalive settings.
 final class ChannelFactory implements AutoCloseable {
-    /// This is the default of gRPC.
-    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(30);
 
     /// Ranges may be rare, and a firewall may silently drop a connection without calls or pings.
     private static final Duration RANGES_IDLE_TIMEOUT = Duration.ofMinutes(1);
 
     private final ClientSettings settings;
+    private final Map<Lane, EventLoopGroup> ownLoops = new EnumMap<>(Lane.class);
     private final ClusterPin pin;
     private final @Nullable ReloadingTlsCredentials tlsCredentials;
     private final @Nullable UserAuthentication authentication;
+
+    private enum Lane {
+        REQUESTS,
+        RANGES,
+        WATCHES
+    }
 
     /// @throws IllegalArgumentException if TLS files can't be read
     ChannelFactory(
@@ -74,22 +85,22 @@ final class ChannelFactory implements AutoCloseable {
     }
 
     EndpointChannel.Lanes lanes(Endpoint endpoint, OpenCalls calls) {
-        Supplier<ManagedChannel> next = () -> channel(endpoint, calls, IDLE_TIMEOUT);
+        Supplier<ManagedChannel> next = () -> channel(endpoint, calls, Lane.REQUESTS);
         return settings.requestConnections() == 0
                 ? EndpointChannel.Lanes.shared(next.get())
                 : new EndpointChannel.Lanes(
                         Stream.generate(next).limit(settings.requestConnections()).toList(),
-                        channel(endpoint, calls, RANGES_IDLE_TIMEOUT),
-                        next.get());
+                        channel(endpoint, calls, Lane.RANGES),
+                        channel(endpoint, calls, Lane.WATCHES));
     }
 
     /// Does not limit the size of responses, as etcd's own client: the limit of the request bounds
     /// them.
-    private ManagedChannel channel(Endpoint endpoint, OpenCalls calls, Duration idleTimeout) {
+    private ManagedChannel channel(Endpoint endpoint, OpenCalls calls, Lane lane) {
         List<ClientInterceptor> interceptors = interceptors(endpoint, calls);
         return endpoint.security() == Endpoint.Security.IN_PROCESS
                 ? inProcess(endpoint, interceptors)
-                : overNetwork(endpoint, interceptors, idleTimeout);
+                : overNetwork(endpoint, interceptors, lane);
     }
 
     /// The last one comes first to a call: the observer sees the requests for tokens too.
@@ -121,13 +132,11 @@ final class ChannelFactory implements AutoCloseable {
     }
 
     private ManagedChannel overNetwork(
-            Endpoint endpoint, List<ClientInterceptor> interceptors, Duration idleTimeout) {
+            Endpoint endpoint, List<ClientInterceptor> interceptors, Lane lane) {
         Timing timing = settings.timing();
         ManagedChannel channel =
-                NettyChannelBuilder.forAddress(
-                                endpoint.host(), endpoint.port(), credentials(endpoint))
+                builder(endpoint, lane)
                         .directExecutor()
-                        .idleTimeout(idleTimeout.toSeconds(), TimeUnit.SECONDS)
                         .intercept(interceptors)
                         .userAgent(settings.userAgent())
                         .maxInboundMessageSize(Integer.MAX_VALUE)
@@ -143,6 +152,28 @@ final class ChannelFactory implements AutoCloseable {
             tlsCredentials.onNewIdentity(channel::enterIdle);
         }
         return channel;
+    }
+
+    /// Ranges and watches each get a thread, because gRPC deals its few threads out in turn, and a
+    /// request would wait while its thread reads a large response.
+    private NettyChannelBuilder builder(Endpoint endpoint, Lane lane) {
+        var builder =
+                NettyChannelBuilder.forAddress(
+                        endpoint.host(), endpoint.port(), credentials(endpoint));
+        if (lane == Lane.RANGES) {
+            builder.idleTimeout(RANGES_IDLE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        }
+        return lane == Lane.REQUESTS
+                ? builder
+                : builder.channelType(NioSocketChannel.class)
+                        .eventLoopGroup(ownLoops.computeIfAbsent(lane, ChannelFactory::newLoop));
+    }
+
+    @SuppressWarnings("deprecation") // Netty 4.1, which a user may have, lacks the successor.
+    private static EventLoopGroup newLoop(Lane lane) {
+        return new NioEventLoopGroup(
+                1,
+                ClientExecutors.named("leme-client-" + lane.name().toLowerCase(Locale.ROOT) + "-"));
     }
 
     /// Whether the endpoint is reached over the network without TLS.
@@ -162,6 +193,9 @@ final class ChannelFactory implements AutoCloseable {
 
     @Override
     public void close() {
+        for (EventLoopGroup loop : ownLoops.values()) {
+            var unused = loop.shutdownGracefully();
+        }
         if (tlsCredentials != null) {
             tlsCredentials.close();
         }
