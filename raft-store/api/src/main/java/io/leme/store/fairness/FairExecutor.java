@@ -60,6 +60,13 @@ public final class FairExecutor implements AutoCloseable {
         }
     }
 
+    /// Whether the current thread runs a task, and others wait for a turn.
+    public static boolean isHoldingUpOthers() {
+        return Thread.currentThread() instanceof TaskThread thread
+                && thread.task != null
+                && thread.task.isHoldingUpOthers();
+    }
+
     /// @throws RejectedExecutionException if the queue has no room for this flow, or is closed
     public synchronized void execute(Requester requester, Runnable work) {
         var task = new Task(requester, work);
@@ -158,6 +165,12 @@ public final class FairExecutor implements AutoCloseable {
             this.requester = requester;
             this.flow = requester.flow();
             this.work = work;
+        }
+
+        boolean isHoldingUpOthers() {
+            synchronized (FairExecutor.this) {
+                return queue.size() > 0;
+            }
         }
 
         void beginSlice() {

@@ -3,6 +3,7 @@ package io.leme.store.mvcc;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.FairExecutor;
 import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.range.KeyHistogram;
 import io.leme.store.mvcc.range.RecentPages;
@@ -125,7 +126,8 @@ public final class SnapshotPublisher implements ReadViewSource {
 
     private synchronized void awaitSnapshot() {
         while (latest == null) {
-            if (isClosed) {
+            // The next state comes when all views are closed, and a waiting task may hold one.
+            if (isClosed || (openViews() > 0 && FairExecutor.isHoldingUpOthers())) {
                 throw new StoreErrorException(StoreError.STOPPED);
             }
             try {
