@@ -8,6 +8,10 @@ import io.leme.store.command.FollowState.Phase;
 import io.leme.store.command.SourceNotes;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.wire.history.ChangesRequest;
+import io.leme.wire.history.ChangesResponse;
+import io.leme.wire.history.HistoryGrpc;
+import io.leme.wire.rpc.WatchResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
@@ -79,7 +83,7 @@ final class EventCopier {
         users.reset();
     }
 
-    /// Returns when this member no longer leads a follower.
+    /// Returns when this member no longer leads a follower, or needs a new watch.
     void run() throws IOException {
         LOG.info("following {} from revision {}", source.endpoint(), replica.revision());
         loop.following();
@@ -110,17 +114,30 @@ final class EventCopier {
     }
 
     private void copyEvents() throws IOException {
-        var batcher =
-                new EventBatcher(
-                        replica.revision() + 1,
-                        replica.parts.state().follow().nextSub(),
-                        this::copy);
-        while (true) {
-            batcher.add(responses.take());
+        EventBatcher batcher = newBatcher();
+        WatchResponse response = responses.take();
+        while (response.getCompactRevision() == 0) {
+            batcher.add(response);
             if (responses.isEmpty()) {
                 batcher.flush();
             }
+            response = responses.take();
         }
+        batcher.flush();
+        new PagedRevisions(this::readChanges)
+                .copy(replica.revision() + 1, response.getCompactRevision() - 1, newBatcher());
+    }
+
+    private EventBatcher newBatcher() {
+        return new EventBatcher(
+                replica.revision() + 1, replica.parts.state().follow().nextSub(), this::copy);
+    }
+
+    private ChangesResponse readChanges(ChangesRequest request) {
+        ChangesResponse page = source.read(HistoryGrpc.getChangesMethod(), request);
+        // The open stream of the watch shows that the same member has answered.
+        responses.requireOpen();
+        return page;
     }
 
     private void copy(FollowChange.Events events) {

@@ -11,8 +11,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.HashKvCalculator;
-import io.leme.store.mvcc.revision.Event;
-import io.leme.store.mvcc.revision.RevisionEvents;
+import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.offline.etcd.EtcdContent;
 import io.leme.store.rpc.convert.RequestConverter;
@@ -67,15 +66,13 @@ record KeyComparison(Replica replica, SourceMember source) {
             }
             long first =
                     Math.max(Math.max(1, view.compactRevision()), last - SAMPLED_REVISIONS + 1);
-            for (RevisionEvents each :
-                    view.history(_ -> true, first, last, SAMPLED_REVISIONS, false).revisions()) {
-                Event event = each.events().getLast();
-                if (!agrees(
-                        new KeyVersion(event.kv(), 0, event.kind() != Event.Kind.PUT),
-                        each.revision())) {
+            var keys = new KeyReader(view.rows());
+            for (long revision = first; revision <= last; revision++) {
+                KeyVersion event = keys.lastEventOf(revision);
+                if (event != null && !agrees(event, revision)) {
                     throw new FollowException.Diverged(
                             "the source has another revision "
-                                    + each.revision()
+                                    + revision
                                     + ", so it was wiped or restored");
                 }
             }

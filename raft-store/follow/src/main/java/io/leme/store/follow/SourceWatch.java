@@ -64,7 +64,7 @@ final class SourceWatch implements AutoCloseable {
         @Override
         public void onMessage(WatchResponse response) {
             if (response.getCompactRevision() != 0) {
-                end(new FollowException("the source has compacted revisions that were not copied"));
+                responses.add(response);
             } else if (response.getCanceled()) {
                 end(
                         new FollowException(

@@ -5,6 +5,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.follow.FakeSource.Machine;
 import io.leme.wire.follow.FollowStatusRequest;
+import io.leme.wire.history.ChangesRequest;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.AlarmMember;
@@ -84,6 +85,7 @@ record FakeSourceService(FakeSource etcd, Machine machine, String namespace) {
                             .setGrantedTTL(data.leases.getOrDefault(lease.getID(), 0L))
                             .build();
             case PutRequest put -> put(put);
+            case ChangesRequest _ -> throw Status.UNIMPLEMENTED.asRuntimeException();
             default -> apply(request, data);
         };
     }

@@ -2,6 +2,7 @@ package io.leme.store.mvcc.range;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.command.KeyVersion;
 import io.leme.store.mvcc.cache.LatestVersionCache;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.KeySink;
@@ -12,6 +13,7 @@ import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
+import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +75,23 @@ public final class KeyReader {
                 return PastRow.versionAt(past, rows);
             }
             return null;
+        }
+    }
+
+    /// The last event of a revision, or null if none is stored. It reads no other event.
+    public @Nullable KeyVersion lastEventOf(long revision) {
+        try (Cursor events =
+                rows.reverseCursor(
+                        Table.REVISIONS,
+                        EventRow.firstOf(revision),
+                        EventRow.firstOf(revision + 1))) {
+            if (!events.next()) {
+                return null;
+            }
+            ByteBuffer row = events.value();
+            StoredVersion version = EventRow.version(events.key(), row, rows);
+            return new KeyVersion(
+                    version.toKeyValue(EventRow.keyOf(row)), version.sub(), EventRow.isDelete(row));
         }
     }
 
