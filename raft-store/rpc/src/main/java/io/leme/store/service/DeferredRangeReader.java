@@ -7,6 +7,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.fairness.FairExecutor;
 import io.leme.store.mvcc.HistoryHold;
+import io.leme.store.mvcc.range.MemoryLimit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -17,7 +18,14 @@ import org.slf4j.LoggerFactory;
 /// answers.
 ///
 /// @param lane queues for the caller of the transaction
-record DeferredRangeReader(Proposer proposer, Supplier<HistoryHold> holds, Executor lane) {
+/// @param largeLane reads a result again that exceeds `largeBytes`, because that of a committed
+///   write cannot be refused
+record DeferredRangeReader(
+        Proposer proposer,
+        Supplier<HistoryHold> holds,
+        Executor lane,
+        Executor largeLane,
+        long largeBytes) {
     private static final Logger LOG = LoggerFactory.getLogger(DeferredRangeReader.class);
 
     CompletableFuture<Result> run(Transaction txn) {
@@ -33,12 +41,26 @@ record DeferredRangeReader(Proposer proposer, Supplier<HistoryHold> holds, Execu
         if (!applied.hasDeferredRanges()) {
             return CompletableFuture.completedFuture(applied);
         }
-        return new BoundedExecutor(lane)
+        return submit(lane, () -> hold.complete(applied, new MemoryLimit(largeBytes)))
+                .exceptionallyCompose(failure ->
+                        isTooLarge(failure)
+                                ? submit(
+                                        largeLane, () -> hold.complete(applied, MemoryLimit.none()))
+                                : CompletableFuture.failedFuture(failure))
+                .exceptionallyCompose(DeferredRangeReader::unanswered);
+    }
+
+    private static CompletableFuture<Result> submit(Executor threads, Supplier<Result> read) {
+        return new BoundedExecutor(threads)
                 .submit(() -> {
                     FairExecutor.checkpoint();
-                    return hold.complete(applied);
-                })
-                .exceptionallyCompose(DeferredRangeReader::unanswered);
+                    return read.get();
+                });
+    }
+
+    private static boolean isTooLarge(Throwable failure) {
+        return StoreErrorException.causeOf(failure) instanceof StoreErrorException refused
+                && refused.error() == StoreError.TOO_MUCH_AT_ONCE;
     }
 
     /// The write is committed, so the caller must get no error that means a refusal.

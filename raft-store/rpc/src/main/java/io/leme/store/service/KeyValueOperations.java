@@ -1,6 +1,7 @@
 package io.leme.store.service;
 
 import io.leme.store.base.KeyInterval;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -37,6 +38,8 @@ public final class KeyValueOperations {
 
     /// A range in key order with no higher limit is not a scan.
     private static final int SHORT_PAGE = 100;
+
+    private static final long LARGE_RESULT_BYTES = StoreBudget.ofHeap().rangeBytes() / 2;
 
     private final Proposer proposer;
     private final ReadIndex readIndex;
@@ -166,7 +169,8 @@ public final class KeyValueOperations {
             return proposer.propose(txn);
         }
         Executor lane = reads.forCurrentCall(ReadLane.TRANSACTIONS, caller);
-        return new DeferredRangeReader(proposer, holds, lane).run(txn);
+        Executor large = reads.forCurrentCall(ReadLane.LARGE_RESULTS, caller);
+        return new DeferredRangeReader(proposer, holds, lane, large, LARGE_RESULT_BYTES).run(txn);
     }
 
     /// A nested transaction counts as a write, as in etcd.

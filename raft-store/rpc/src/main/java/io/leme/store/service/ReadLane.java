@@ -12,7 +12,9 @@ public enum ReadLane {
     /// Longer ranges, pages of the history, and hashes.
     SCANS,
     /// Transactions on many keys, whose results are built on the heap.
-    TRANSACTIONS;
+    TRANSACTIONS,
+    /// Ranges of committed writes that are so large that the heap may hold only one result.
+    LARGE_RESULTS;
 
     /// Gives access to the threads of the lanes.
     @FunctionalInterface

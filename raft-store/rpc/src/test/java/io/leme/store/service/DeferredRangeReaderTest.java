@@ -29,8 +29,11 @@ final class DeferredRangeReaderTest {
             new Transaction(
                     List.of(), List.of(put("a", "1"), Range.of(KeyInterval.EVERYTHING)), List.of());
 
+    private static final int LARGE_BYTES = 1000;
+
     @TempDir private Path root;
     private final Queue<Runnable> lane = new ArrayDeque<>();
+    private final Queue<Runnable> largeLane = new ArrayDeque<>();
     private StateUnderTest state;
 
     @BeforeEach
@@ -41,6 +44,18 @@ final class DeferredRangeReaderTest {
     @AfterEach
     void close() {
         state.close();
+    }
+
+    @Test
+    void aLargeResultWaitsForItsOwnLane() {
+        state.apply(put("b", "x".repeat(LARGE_BYTES)));
+        CompletableFuture<Result> answer = propose(Runnable::run);
+        assertThat(answer).isNotDone();
+
+        largeLane.remove().run();
+
+        assertThat(((Result.TxnDone) answer.resultNow()).responses())
+                .endsWith(state.range(Range.of(KeyInterval.EVERYTHING)));
     }
 
     @Test
@@ -84,6 +99,8 @@ final class DeferredRangeReaderTest {
                     state.apply(command);
                     return CompletableFuture.completedFuture(state.lastResult());
                 };
-        return new DeferredRangeReader(proposer, state.applier()::hold, reads).run(LOCK);
+        return new DeferredRangeReader(
+                        proposer, state.applier()::hold, reads, largeLane::add, LARGE_BYTES)
+                .run(LOCK);
     }
 }

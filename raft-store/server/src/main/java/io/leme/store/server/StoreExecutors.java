@@ -64,13 +64,21 @@ public final class StoreExecutors implements AutoCloseable {
                         MOST_WAITING_READS);
         int running = Math.max(2, processors);
         for (ReadLane lane : ReadLane.values()) {
-            // A paused transaction may hold a tenth of the heap.
-            int paused = lane == ReadLane.TRANSACTIONS ? 1 : MOST_PAUSED_READS;
+            FairExecutor.Limits limits =
+                    switch (lane) {
+                        case LOOKUPS, RANGES, SCANS ->
+                                new FairExecutor.Limits(
+                                        running, MOST_PAUSED_READS, MOST_WAITING_READS);
+                        // A paused transaction may hold a tenth of the heap.
+                        case TRANSACTIONS ->
+                                new FairExecutor.Limits(running, 1, MOST_WAITING_READS);
+                        case LARGE_RESULTS -> new FairExecutor.Limits(1, 0, MOST_WAITING_READS);
+                    };
             lanes.put(
                     lane,
                     new FairExecutor(
                             lane.name().toLowerCase(Locale.ROOT),
-                            new FairExecutor.Limits(running, paused, MOST_WAITING_READS),
+                            limits,
                             Ticker.SYSTEM,
                             readers::watch));
         }

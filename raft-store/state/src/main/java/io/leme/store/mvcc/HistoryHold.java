@@ -4,6 +4,8 @@ import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.mvcc.range.MemoryLimit;
+import io.leme.store.mvcc.range.RangeQuery;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,14 +33,16 @@ public final class HistoryHold implements AutoCloseable {
 
     /// Reads the deferred ranges of a command that was applied during this hold.
     ///
-    /// @throws StoreErrorException when the state was closed or replaced since
-    public Result complete(Result result) {
-        return result.mapDeferredRanges(unread -> unread.completedBy(read(unread.range())));
+    /// @throws StoreErrorException when the state was closed or replaced since, or the keys exceed
+    ///   `limit`
+    public Result complete(Result result, MemoryLimit limit) {
+        return result.mapDeferredRanges(unread -> unread.completedBy(read(unread.range(), limit)));
     }
 
-    private Result.Ranged read(Range range) {
+    private Result.Ranged read(Range range, MemoryLimit limit) {
         try (ReadView latest = publisher.open()) {
-            return viewOf(range.revision(), latest).range(range);
+            ReadView view = viewOf(range.revision(), latest);
+            return RangeQuery.collect(sink -> view.range(range, sink), limit);
         }
     }
 

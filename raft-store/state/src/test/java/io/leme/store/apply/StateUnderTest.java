@@ -16,6 +16,7 @@ import io.leme.store.lease.Lease;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.HistoryHold;
 import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Cursor;
@@ -96,7 +97,7 @@ public final class StateUnderTest implements AutoCloseable {
         try (HistoryHold hold = applier.hold()) {
             replay(log.size() - 1);
             return observer.results.subList(before, observer.results.size()).stream()
-                    .map(hold::complete)
+                    .map(result -> hold.complete(result, MemoryLimit.none()))
                     .toList();
         }
     }

@@ -33,7 +33,7 @@ public final class MemoryLimit {
         this(MAX_BYTES);
     }
 
-    private MemoryLimit(long maxBytes) {
+    public MemoryLimit(long maxBytes) {
         this.maxBytes = maxBytes;
     }
 

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,7 @@ public final class RangeQuery {
 
     /// Returns the result with its keys, for callers that know that they fit into memory.
     public Result.Ranged run() {
-        return collect(MemoryLimit.none());
+        return collect(this::run, MemoryLimit.none());
     }
 
     /// Returns the result with its keys, and adds their memory to `limit`.
@@ -58,23 +59,24 @@ public final class RangeQuery {
                         && request.limit() <= FEW_KEYS
                         && request.target() != SortTarget.VALUE;
         if (order() == null || keepsFew) {
-            return collect(limit);
+            return collect(this::run, limit);
         }
         scanCandidates(
                 (key, bytes) -> limit.require(MemoryLimit.ofRead(key, holdsValues() ? bytes : 0)));
         return run();
     }
 
-    private Result.Ranged collect(MemoryLimit limit) {
+    /// Returns the result of `read` with the keys that it passes on, whose memory `limit` counts.
+    public static Result.Ranged collect(Function<KeySink, Result.Ranged> read, MemoryLimit limit) {
         List<VersionedKeyValue> kvs = new ArrayList<>();
         Result.Ranged rest =
-                run((key, value, create, mod, version, lease) -> {
+                read.apply((key, value, create, mod, version, lease) -> {
                     limit.require(MemoryLimit.ofRead(key, value.remaining()));
                     kvs.add(
                             new VersionedKeyValue(
                                     key, Bytes.from(value), create, mod, version, lease));
                 });
-        return new Result.Ranged(current, List.copyOf(kvs), rest.count(), rest.more());
+        return new Result.Ranged(rest.revision(), List.copyOf(kvs), rest.count(), rest.more());
     }
 
     /// Passes the keys to `sink` and returns the result without them.
