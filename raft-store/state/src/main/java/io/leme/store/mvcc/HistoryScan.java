@@ -31,6 +31,10 @@ final class HistoryScan {
     private static final long MAX_COLLECTED_BYTES =
             Math.min(8 << 20, StoreBudget.ofHeap().watchHubBytes());
 
+    /// Limits the previous values of one revision, which take as much again when they are encoded.
+    private static final long MAX_PREVIOUS_BYTES =
+            Math.min(MemoryLimit.MAX_BYTES, StoreBudget.ofHeap().totalBytes() / 6);
+
     private final Reader rows;
     private final KeyReader keys;
     private final Predicate<Bytes> filter;
@@ -44,7 +48,7 @@ final class HistoryScan {
     private int skippedRows;
     private long collectedBytes;
 
-    /// Of the current revision. Only one that was written in parts can exceed the [MemoryLimit].
+    /// Of the current revision.
     private long previousBytes;
 
     HistoryScan(Reader rows, Predicate<Bytes> filter, boolean withPrevious, long compactRevision) {
@@ -86,9 +90,9 @@ final class HistoryScan {
     }
 
     private void closeRevision() {
-        previousBytes = 0;
         if (!events.isEmpty()) {
-            found.add(new RevisionEvents(revision, events));
+            found.add(new RevisionEvents(revision, events, previousBytes > MAX_PREVIOUS_BYTES));
+            previousBytes = 0;
             events = new ArrayList<>();
         }
     }
@@ -110,7 +114,7 @@ final class HistoryScan {
     /// for a put that creates the key.
     private Optional<VersionedKeyValue> previous(Event.Kind kind, VersionedKeyValue kv) {
         boolean creates = kind == Event.Kind.PUT && kv.createRevision() == revision;
-        if (creates || revision - 1 < compactRevision || previousBytes > MemoryLimit.MAX_BYTES) {
+        if (creates || revision - 1 < compactRevision || previousBytes > MAX_PREVIOUS_BYTES) {
             return Optional.empty();
         }
         StoredVersion before = keys.superseded(kv.key(), revision);
@@ -118,7 +122,7 @@ final class HistoryScan {
             return Optional.empty();
         }
         collectedBytes += before.value().length();
-        previousBytes += before.value().length();
+        previousBytes += MemoryLimit.ofRead(kv.key(), before.valueBytes());
         return Optional.of(before.toKeyValue(kv.key()));
     }
 }

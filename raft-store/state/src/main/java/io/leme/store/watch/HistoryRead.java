@@ -205,6 +205,7 @@ final class HistoryRead {
         });
         long maxWork = work + WORK + WORK_PER_SHARE * shares;
         for (RevisionEvents revision : history.revisions()) {
+            endWherePreviousIsMissing(revision);
             match(revision);
             if (work >= maxWork) {
                 return readTo;
@@ -212,6 +213,21 @@ final class HistoryRead {
         }
         next = readTo + 1;
         return readTo;
+    }
+
+    /// Ends the watchers that need previous values for which the scan had no memory.
+    private void endWherePreviousIsMissing(RevisionEvents revision) {
+        for (Event event : revision.events()) {
+            if (EncodedEvent.lacksPrevious(event, revision)) {
+                for (Share share : sharesOf(event.kv().key())) {
+                    if (share.request.selection.withPrevious()
+                            && share.request.selection.accepts(event)
+                            && share.request.from <= revision.revision()) {
+                        share.compactRevision = revision.revision() + 1;
+                    }
+                }
+            }
+        }
     }
 
     private void match(RevisionEvents revision) {
