@@ -41,10 +41,24 @@ public final class BatchDelay {
 
     private static final int MAX_SKIPPED = 64;
 
+    /// A caller that may have gone to another member is awaited this long after the others.
+    private static final Duration GRACE = Duration.ofMillis(2);
+
+    private static final double MEAN_WEIGHT = 1.0 / 16;
+
+    /// A mean that is this close to a whole number counts as that number.
+    private static final double MEAN_TOLERANCE = 0.1;
+
     private final Ticker ticker;
     private final DoubleSupplier load;
     private final double calmStretch;
     private final RetryAlarm alarm;
+    private boolean rotates;
+    private double meanCallers;
+
+    /// So many of the expected callers are known to come.
+    private double certain;
+
     private double expected;
     private long completedNanos;
     private long waitingAtCompletion;
@@ -118,7 +132,7 @@ public final class BatchDelay {
         long flightNanos = completedNanos - leftNanos;
         evaluateDelay(waiting, flightNanos);
         waitingAtCompletion = waiting;
-        expected = amount + (double) waiting;
+        expect(amount + (double) waiting);
         delaying = false;
         if (skipsLeft > 0) {
             skipsLeft--;
@@ -127,6 +141,19 @@ public final class BatchDelay {
             long calmNanos = Math.min((long) (SHARE * flightNanos), MAX_DELAY.toNanos());
             maxDelayNanos = (long) (calmNanos * stretch());
         }
+    }
+
+    /// Allows for callers that use the members in turn, as etcd's client does. Eight of them reach
+    /// one of three members as 3, 3, 2, so each third batch would wait for a caller in vain.
+    void expectRotation() {
+        rotates = true;
+    }
+
+    private void expect(double callers) {
+        meanCallers += (meanCallers == 0 ? 1 : MEAN_WEIGHT) * (callers - meanCallers);
+        boolean isUsual = rotates && callers > 1 && Math.abs(callers - meanCallers) < 2;
+        certain = isUsual ? Math.floor(meanCallers + MEAN_TOLERANCE) : callers;
+        expected = isUsual ? Math.ceil(meanCallers - MEAN_TOLERANCE) : callers;
     }
 
     private double stretch() {
@@ -142,6 +169,9 @@ public final class BatchDelay {
     public boolean shouldWait(long waiting) {
         long nowNanos = ticker.nanos();
         long sinceNanos = nowNanos - completedNanos;
+        if (waiting >= certain) {
+            maxDelayNanos = Math.min(maxDelayNanos, sinceNanos + GRACE.toNanos());
+        }
         if (waiting >= ENOUGH * expected || sinceNanos >= maxDelayNanos) {
             if (delaying) {
                 delaying = false;

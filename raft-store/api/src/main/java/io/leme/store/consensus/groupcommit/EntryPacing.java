@@ -72,6 +72,7 @@ public final class EntryPacing {
 
     /// Makes this the pacing of a member's envelopes, and not that of the leader's entries.
     EntryPacing forEnvelopes() {
+        delay.expectRotation();
         maxServiceNanos = (double) ENVELOPE_SERVICE.toNanos();
         return this;
     }

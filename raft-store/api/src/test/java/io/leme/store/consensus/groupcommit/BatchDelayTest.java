@@ -66,6 +66,23 @@ class BatchDelayTest {
     }
 
     @Test
+    void aCallerThatMayHaveGoneToAnotherMemberIsAwaitedBriefly() {
+        load = 1;
+        stragglers.expectRotation();
+        for (int batch = 0; batch < 30; batch++) {
+            land(batch % 3 == 0 ? 2 : 3, 0);
+        }
+
+        assertThat(stragglers.shouldWait(2)).isTrue();
+        ticker.advance(Duration.ofMillis(2));
+        assertThat(stragglers.shouldWait(2)).isFalse();
+        land(2, 0);
+        assertThat(stragglers.shouldWait(2)).as("a third may come").isTrue();
+        land(1, 0);
+        assertThat(stragglers.shouldWait(1)).as("a single caller").isFalse();
+    }
+
+    @Test
     void afterWaitsInVainThereAreFewerAndFewer() {
         assertThat(waitsOf(100, 1)).isBetween(3, 8);
     }
