@@ -29,4 +29,7 @@ public interface EntryLog {
         /// The entry may be in the log: only applying it can tell.
         record Unknown(String why) implements Outcome {}
     }
+
+    /// Tells that an entry is dear at present, so that the next one should wait for all members.
+    default void preferFewEntries() {}
 }

@@ -85,6 +85,8 @@ public final class BatchDelay {
 
     private int skipsLeft;
 
+    private volatile boolean insists;
+
     /// Runs a task later, or not at all when this member is closing.
     @FunctionalInterface
     public interface Alarm {
@@ -134,6 +136,10 @@ public final class BatchDelay {
         waitingAtCompletion = waiting;
         expect(amount + (double) waiting);
         delaying = false;
+        if (insists) {
+            insists = false;
+            skipsLeft = 0;
+        }
         if (skipsLeft > 0) {
             skipsLeft--;
             maxDelayNanos = 0;
@@ -147,6 +153,12 @@ public final class BatchDelay {
     /// one of three members as 3, 3, 2, so each third batch would wait for a caller in vain.
     void expectRotation() {
         rotates = true;
+    }
+
+    /// Keeps the next delay even if the latest ones looked useless, as they do once callers have
+    /// fallen into groups. It needs no lock.
+    void insist() {
+        insists = true;
     }
 
     private void expect(double callers) {

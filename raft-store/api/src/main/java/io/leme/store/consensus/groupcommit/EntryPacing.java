@@ -120,6 +120,14 @@ public final class EntryPacing {
         return false;
     }
 
+    /// Gathers the callers of the next batch if processors are busy, because each entry costs a
+    /// message to many watchers. It needs no lock.
+    public void preferFewEntries() {
+        if (BatchDelay.strain(load.getAsDouble()) > 0) {
+            delay.insist();
+        }
+    }
+
     /// Called when a batch leaves.
     public void left(long batchBytes) {
         batches++;

@@ -211,6 +211,10 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     /// As [WatchBackpressure#delivering].
     public void delivering(int receivers) {
         watchers.delivering(receivers);
+        if (receivers >= WatchBackpressure.MANY_WATCHERS) {
+            inFlight.preferFewEntries();
+            log.preferFewEntries();
+        }
     }
 
     /// Called on the apply thread when an entry was applied, with one result for each command.

@@ -80,4 +80,9 @@ final class InFlightEntries {
     void clear() {
         entries.clear();
     }
+
+    /// As [EntryPacing#preferFewEntries].
+    void preferFewEntries() {
+        pacing.preferFewEntries();
+    }
 }

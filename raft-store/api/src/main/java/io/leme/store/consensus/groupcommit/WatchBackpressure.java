@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 final class WatchBackpressure {
     private static final Duration MAX_DELAY = Duration.ofMillis(20);
     private static final Duration POLL = Duration.ofMillis(2);
-    private static final int MANY_WATCHERS = 100;
+    static final int MANY_WATCHERS = 100;
 
     /// The approximate time to send and read one message on busy processors.
     private static final long NANOS_PER_WATCHER = 10_000;

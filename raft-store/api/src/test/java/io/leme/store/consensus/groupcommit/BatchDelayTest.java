@@ -88,6 +88,15 @@ class BatchDelayTest {
     }
 
     @Test
+    void aDearBatchIsDelayedAlsoAfterWaitsInVain() {
+        for (int batch = 0; batch < 20; batch++) {
+            stragglers.insist();
+            assertThat(waitsOf(1, 1)).isOne();
+        }
+        assertThat(waitsOf(20, 1)).isZero();
+    }
+
+    @Test
     void aWaitThatBringsMostOfThemIsNotInVain() {
         assertThat(waitsOf(100, 8)).isEqualTo(100);
     }

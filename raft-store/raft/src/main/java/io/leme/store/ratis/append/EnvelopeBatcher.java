@@ -76,6 +76,11 @@ public final class EnvelopeBatcher {
         return pending.outcome;
     }
 
+    /// As [EntryPacing#preferFewEntries].
+    void preferFewEntries() {
+        pacing.preferFewEntries();
+    }
+
     /// Appends entries as long as some are due.
     private void appendDue() {
         Batch next = nextBatch();

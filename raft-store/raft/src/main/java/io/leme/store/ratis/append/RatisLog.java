@@ -73,6 +73,11 @@ public final class RatisLog implements EntryLog {
     }
 
     @Override
+    public void preferFewEntries() {
+        local.preferFewEntries();
+    }
+
+    @Override
     public long roundTripNanos() {
         return network.nanos();
     }
