@@ -56,10 +56,6 @@ public final class IndexedBatch implements Reader {
         changesOf(table).put(key, new Change(value));
     }
 
-    public void put(Table table, Bytes key, Bytes value) {
-        put(table, key, (ByteSource) value);
-    }
-
     public void delete(Table table, Bytes key) {
         changesOf(table).put(key, new Change(null));
     }
@@ -67,10 +63,6 @@ public final class IndexedBatch implements Reader {
     /// Puts a row that is not read before the batch is written.
     public void append(Table table, Bytes key, ByteSource value) {
         batch.put(table, key, value);
-    }
-
-    public void append(Table table, Bytes key, Bytes value) {
-        append(table, key, (ByteSource) value);
     }
 
     @Override
