@@ -32,6 +32,7 @@ record StoreTraining(LoadCommands options) {
     private static final int PUTS = 4_000;
     private static final int GETS = 2_000;
     private static final int LISTS = 600;
+    private static final int HEAVY_REQUESTS = 100;
     private static final int MAX_STEPS = 100;
     private static final Phases STEP = new Phases(Duration.ZERO, Duration.ofMillis(500));
 
@@ -48,6 +49,7 @@ record StoreTraining(LoadCommands options) {
             for (int leader : List.of(0, 1)) {
                 leadership.moveTo(leader);
                 load(connections);
+                heavyJobs(connections);
             }
             // The first member may have led from the start, and has then not taken over yet.
             leadership.moveTo(0);
@@ -80,6 +82,15 @@ record StoreTraining(LoadCommands options) {
         run(Loads.get(connections, keys), reads, GETS);
         run(Loads.range(connections, keys, KEYS_PER_LIST, false), reads, LISTS);
         run(Loads.put(connections, options.keyGenerator()), options.pace(), PUTS);
+    }
+
+    /// Code that is optimized without these would be discarded when the first heavy client comes.
+    private static void heavyJobs(Connections connections) throws InterruptedException {
+        var many = new KeyGenerator("/many/", 5_000, 500);
+        var pace = new Pace.ClosedLoop(READS_IN_FLIGHT);
+        Loads.putAll(connections, many);
+        run(Loads.range(connections, many, many.count(), false), pace, HEAVY_REQUESTS);
+        run(Loads.put(connections, new KeyGenerator("/large/", 4, 300_000)), pace, HEAVY_REQUESTS);
     }
 
     private void update(Connections connections, Updates updates) throws InterruptedException {

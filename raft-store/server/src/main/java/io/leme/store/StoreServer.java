@@ -441,6 +441,7 @@ public final class StoreServer implements AutoCloseable {
                                         threads.answers,
                                         threads.timers)));
         node.leadership().addListener(proposals);
+        node.onSync(proposals::synced);
 
         events.join(proposals);
         return proposals;

@@ -10,7 +10,7 @@ import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.consensus.groupcommit.EntryPacing;
 import io.leme.store.ratis.append.EntryRoute;
-import io.leme.store.ratis.append.EnvelopeBatcher;
+import io.leme.store.ratis.append.EnvelopeLanes;
 import io.leme.store.ratis.append.LargeEntryCheck;
 import io.leme.store.ratis.append.LocalAppend;
 import io.leme.store.ratis.append.NetworkDelay;
@@ -236,14 +236,13 @@ final class NodeAssembly {
 
     private RatisLog newLog() {
         var batcher =
-                new EnvelopeBatcher(
+                new EnvelopeLanes(
                         this::memberCount,
                         new LocalAppend(server.division())::append,
-                        RatisLog.USUAL_ENVELOPE_BYTES,
                         ticker,
-                        retry ->
+                        (largeBytes, retry) ->
                                 new EntryPacing(
-                                        EnvelopeBatcher.LARGE_BYTES,
+                                        largeBytes,
                                         ticker,
                                         ProcessorLoad.SYSTEM,
                                         network::nanos,

@@ -46,6 +46,7 @@ public final class EntryPacing {
     private final RetryAlarm alarm;
     private final BatchDelay delay;
     private double maxServiceNanos = Double.POSITIVE_INFINITY;
+    private boolean overlaps = true;
     private int batches;
     private long bytes;
     private long lastLeftNanos;
@@ -77,6 +78,12 @@ public final class EntryPacing {
         return this;
     }
 
+    /// Holds large batches to the window too.
+    public EntryPacing withoutOverlap() {
+        overlaps = false;
+        return this;
+    }
+
     /// Whether what waits may leave now. If not, a batch completes or `retry` runs.
     ///
     /// @param waiting number of callers
@@ -88,7 +95,7 @@ public final class EntryPacing {
             return false;
         }
         int window = window();
-        if (isLarge(waitingBytes) && waitingBytes >= bytes / batches) {
+        if (overlaps && isLarge(waitingBytes) && waitingBytes >= bytes / batches) {
             return batches <= window;
         }
         return batches < window && isDue(window);

@@ -208,6 +208,11 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         }
     }
 
+    /// As [WriteBudget#synced].
+    public void synced(long nanos) {
+        budget.synced(nanos);
+    }
+
     /// As [WatchBackpressure#delivering].
     public void delivering(int receivers) {
         watchers.delivering(receivers);
@@ -306,9 +311,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private @Nullable InFlightEntry nextEntry() {
         lock.lock();
         try {
-            return closed || !inFlight.isNextDue()
-                    ? null
-                    : inFlight.begin(queue.removeBatch(), ticker.nanos());
+            return closed ? null : inFlight.beginNext(ticker);
         } finally {
             lock.unlock();
         }
@@ -367,13 +370,14 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         InFlightEntry next = null;
         lock.lock();
         try {
-            if (inFlight.remove(old.sequence) == null) {
+            if (!inFlight.withdraw(old)) {
                 return;
             }
             List<Proposal> alive = new ArrayList<>();
             long now = ticker.nanos();
             old.proposals.forEach(
                     proposal -> (isExpired(proposal, now) ? expired : alive).add(proposal));
+            expired.forEach(queue::release);
             if (!alive.isEmpty()) {
                 next = inFlight.begin(alive, old.leftNanos);
             }

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.base.Ticker;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,9 +34,17 @@ final class InFlightEntries {
         return entries.values();
     }
 
-    /// Whether the commands at the head of the queue may leave.
-    boolean isNextDue() {
+    /// Begins the next entry, or returns null if none is due.
+    @Nullable InFlightEntry beginNext(Ticker ticker) {
         queue.admitDue();
+        if (isNextDue()) {
+            return begin(queue.removeBatch(), ticker.nanos());
+        }
+        Proposal large = queue.pollAlone();
+        return large == null ? null : begin(List.of(large), ticker.nanos());
+    }
+
+    private boolean isNextDue() {
         return !queue.isEmpty()
                 && pacing.mayLeave(queue.size(), queue.bytes())
                 && (pacing.isLarge(queue.bytes()) || !watchers.shouldWait());
@@ -45,8 +54,12 @@ final class InFlightEntries {
         InFlightEntry entry = new InFlightEntry(nextSequence++, batch, leftNanos);
         batch.forEach(proposal -> proposal.setEntry(entry));
         entries.put(entry.sequence, entry);
-        pacing.left(entry.bytes);
-        watchers.batchSent();
+        // The budget of its lane paces a command that leaves alone.
+        entry.holdsSlot = !batch.getFirst().leavesAlone();
+        if (entry.holdsSlot) {
+            pacing.left(entry.bytes);
+            watchers.batchSent();
+        }
         return entry;
     }
 
@@ -61,6 +74,14 @@ final class InFlightEntries {
             release(entry);
         }
         return entry;
+    }
+
+    /// Removes an entry that is sent again, whose commands keep their part of the [WriteBudget].
+    ///
+    /// @return false if it was removed before
+    boolean withdraw(InFlightEntry entry) {
+        releaseSlot(entry);
+        return entries.remove(entry.sequence) != null;
     }
 
     /// Releases its slot and its part of the [WriteBudget], if it still holds them.

@@ -21,7 +21,7 @@ final class InFlightEntry {
     long appliedNanos = CallStages.NEVER;
 
     /// Whether it counts as in flight for [EntryPacing].
-    boolean holdsSlot = true;
+    boolean holdsSlot;
 
     /// False while it waits to be sent again.
     boolean submitted = true;

@@ -172,7 +172,7 @@ final class LaneAdmission {
         if (charge == null) {
             return;
         }
-        long cost = charge.cost();
+        long cost = proposal.bytes();
         if (lane.isTimed()) {
             Account account = accountOf(proposal);
             account.applyNanos =
@@ -182,11 +182,8 @@ final class LaneAdmission {
             // A pause needs both the estimate and the measurement, because either may be an
             // outlier.
             cost =
-                    Math.min(
-                            cost,
-                            Math.max(
-                                    proposal.bytes(),
-                                    proposal.applyNanos / WriteBudget.NANOS_PER_BYTE));
+                    Math.clamp(
+                            proposal.applyNanos / WriteBudget.NANOS_PER_BYTE, cost, charge.cost());
         }
         long pauseNanos = budget.pauseNanos(cost, flightNanos);
         if (pauseNanos > 0) {

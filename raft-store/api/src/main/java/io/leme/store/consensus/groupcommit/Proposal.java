@@ -73,6 +73,11 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
         return lane;
     }
 
+    /// A client's large command has an envelope of its own, so that no small one waits for it.
+    boolean leavesAlone() {
+        return lane == WriteLane.LARGE && !requester.equals(Requester.MEMBER);
+    }
+
     int bytes() {
         return bytes;
     }

@@ -30,6 +30,7 @@ final class ProposalQueue {
     private final WriteBudget budget;
     private final Map<WriteLane, LaneAdmission> lanes = new EnumMap<>(WriteLane.class);
     private final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
+    private final ArrayDeque<Proposal> leavingAlone = new ArrayDeque<>();
     private long bytes;
     private long heldBytes;
     private long periodStartNanos;
@@ -87,8 +88,12 @@ final class ProposalQueue {
     }
 
     private void admit(Proposal proposal) {
-        proposals.add(proposal);
-        bytes += proposal.bytes();
+        if (proposal.leavesAlone()) {
+            leavingAlone.add(proposal);
+        } else {
+            proposals.add(proposal);
+            bytes += proposal.bytes();
+        }
         heldBytes -= proposal.bytes();
     }
 
@@ -117,8 +122,7 @@ final class ProposalQueue {
 
     void applied(InFlightEntry entry) {
         long flightNanos = entry.appliedNanos - entry.leftNanos;
-        long applyCost = (entry.appliedNanos - entry.applyingNanos) / WriteBudget.NANOS_PER_BYTE;
-        budget.entryApplied(Math.max(entry.bytes, applyCost), flightNanos);
+
         entry.proposals.forEach(proposal -> laneOf(proposal).applied(proposal, flightNanos));
     }
 
@@ -167,6 +171,11 @@ final class ProposalQueue {
         return Objects.requireNonNull(lanes.get(proposal.lane()));
     }
 
+    /// Removes an admitted command that [Proposal#leavesAlone], if there is one.
+    @Nullable Proposal pollAlone() {
+        return leavingAlone.poll();
+    }
+
     @Nullable Proposal peek() {
         return proposals.peek();
     }
@@ -196,6 +205,8 @@ final class ProposalQueue {
     List<Proposal> removeAll() {
         List<Proposal> all = new ArrayList<>(proposals);
         all.addAll(removeHeld(_ -> true));
+        all.addAll(leavingAlone);
+        leavingAlone.clear();
         proposals.clear();
         bytes = 0;
         return all;

@@ -20,7 +20,7 @@ final class WriteBudget {
     static final long CONTENDED_BYTES = 128 << 10;
     private static final int UNCONTENDED_FACTOR = 6;
     static final Duration CONTENTION = Duration.ofSeconds(2);
-    static final Duration WINDOW = Duration.ofSeconds(10);
+    private static final Duration LONGEST_SYNC = Duration.ofMillis(50);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
     /// The most that a pause lasts, in multiples of the command's own time. With idle processors it
@@ -32,11 +32,9 @@ final class WriteBudget {
     private final LongSupplier roundTripNanos;
     private long contendedUntilNanos;
 
-    /// The shortest time that a small entry took outside the network, in this window and the last.
-    private long shortestServiceNanos;
-
-    private long shortestInWindowNanos = Long.MAX_VALUE;
-    private long windowEndNanos;
+    /// The average time of this member's syncs. The flight of entries would not do, because a flood
+    /// lengthens it, and would raise its own budget.
+    private volatile long syncNanos;
 
     /// @param load part of all processors' time that was in use lately
     WriteBudget(Ticker ticker, DoubleSupplier load, LongSupplier roundTripNanos) {
@@ -44,11 +42,10 @@ final class WriteBudget {
         this.load = load;
         this.roundTripNanos = roundTripNanos;
         this.contendedUntilNanos = ticker.nanos();
-        this.windowEndNanos = ticker.nanos();
     }
 
     long bytes() {
-        long flightBytes = (shortestServiceNanos + roundTripNanos.getAsLong()) / NANOS_PER_BYTE;
+        long flightBytes = (syncNanos + roundTripNanos.getAsLong()) / NANOS_PER_BYTE;
         return Math.max(CONTENDED_BYTES, flightBytes) * (isContended() ? 1 : UNCONTENDED_FACTOR);
     }
 
@@ -56,20 +53,10 @@ final class WriteBudget {
         contendedUntilNanos = ticker.nanos() + CONTENTION.toNanos();
     }
 
-    /// Called when an entry is applied, with the time since it left. Expensive entries don't count,
-    /// because a flood would raise its own budget.
-    void entryApplied(long cost, long flightNanos) {
-        long nanos = flightNanos - roundTripNanos.getAsLong();
-        if (nanos <= 0 || cost > CONTENDED_BYTES) {
-            return;
-        }
-        if (ticker.nanos() - windowEndNanos >= 0) {
-            windowEndNanos = ticker.nanos() + WINDOW.toNanos();
-            shortestServiceNanos = shortestInWindowNanos;
-            shortestInWindowNanos = nanos;
-        }
-        shortestInWindowNanos = Math.min(shortestInWindowNanos, nanos);
-        shortestServiceNanos = Math.min(shortestServiceNanos, nanos);
+    /// Called after each sync of the log, on its thread and without the lock.
+    void synced(long nanos) {
+        long average = syncNanos;
+        syncNanos = average + (Math.min(nanos, LONGEST_SYNC.toNanos()) - average) / 32;
     }
 
     /// The pause after a command of this cost, which grows with its excess over the budget.

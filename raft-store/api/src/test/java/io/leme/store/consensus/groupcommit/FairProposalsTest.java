@@ -25,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FairProposalsTest {
@@ -58,18 +57,33 @@ class FairProposalsTest {
     private final TestCall quiet = new TestCall("host", 2);
     private int applied;
 
-    @BeforeEach
-    void showThatTheLogIsFast() {
-        var _ = proposals.propose(SMALL);
-        applyNext(1);
-    }
-
     @Test
     void cheapCommandsOvertakeTheExpensiveOnesOfTheirOwnConnection() {
         flood(LARGE, 20);
 
         assertThat(commandsUntil(propose(SMALL, heavy))).isEqualTo(2);
         assertThat(commandsUntil(propose(new GrantLease(1, 5), heavy))).isLessThanOrEqualTo(3);
+    }
+
+    @Test
+    void aSmallCommandLeavesWhileALargeOneIsInFlight() {
+        flood(LARGE, 20);
+        flood(SMALL, 1);
+
+        assertThat(log.entries)
+                .extracting(Envelope::commands)
+                .containsExactly(List.of(LARGE), List.of(SMALL));
+    }
+
+    @Test
+    void withoutALeaderOnlyTheBudgetIsSentAgain() {
+        flood(LARGE, 20);
+
+        log.end(new Outcome.NotAppended("no leader"));
+        pass(Duration.ofMillis(100));
+        proposals.expire();
+
+        assertThat(log.size()).isEqualTo(2);
     }
 
     @Test
@@ -98,12 +112,7 @@ class FairProposalsTest {
 
     @Test
     void theBudgetGrowsWhenTheDiskBecomesSlow() {
-        for (int window = 0; window < 2; window++) {
-            pass(WriteBudget.WINDOW);
-            var _ = proposals.propose(SMALL);
-            ticker.advance(Duration.ofMillis(50));
-            applyNext(0);
-        }
+        IntStream.range(0, 100).forEach(_ -> proposals.synced(50_000_000));
         flood(LARGE, 10);
 
         assertThat(commandsUntil(propose(SMALL, quiet))).isEqualTo(11);
@@ -127,8 +136,9 @@ class FairProposalsTest {
     }
 
     @Test
-    void largeCommandsPauseOnlyWhileAnotherMemberHasSmallOnes() {
-        flood(LARGE, 20);
+    void slowCommandsPauseOnlyWhileAnotherMemberHasSmallOnes() {
+        flood(PREFIX, 20);
+        applyNext(30);
         applyNext(30);
         assertThat(log.size()).isEqualTo(applied + 1);
 

@@ -41,7 +41,7 @@ public final class RatisLog implements EntryLog {
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(7);
 
     private final RatisLeadership leadership;
-    private final EnvelopeBatcher local;
+    private final EnvelopeLanes local;
     private final PeerChannels channels;
     private final LargeEntryCheck large;
     private final ScheduledExecutorService retries;
@@ -51,7 +51,7 @@ public final class RatisLog implements EntryLog {
 
     /// The parts that bring an entry to the leader's log.
     public record Transport(
-            EnvelopeBatcher local,
+            EnvelopeLanes local,
             PeerChannels channels,
             LargeEntryCheck large,
             NetworkDelay network) {}

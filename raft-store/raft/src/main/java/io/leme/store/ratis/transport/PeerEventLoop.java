@@ -24,7 +24,7 @@ public final class PeerEventLoop implements AutoCloseable {
     /// Peers have their own buffer pool, because the client port refuses requests when its pool is
     /// full. It has one arena with chunks of 2 MB.
     private static final ByteBufAllocator BUFFERS =
-            new PooledByteBufAllocator(true, 1, 1, 8192, 8, 256, 64, false);
+            new PooledByteBufAllocator(true, 1, 1, 8192, 9, 256, 64, false);
 
     private final EventLoopGroup group;
     private final EventLoop loop;

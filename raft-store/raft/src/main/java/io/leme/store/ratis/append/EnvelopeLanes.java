@@ -1,0 +1,71 @@
+package io.leme.store.ratis.append;
+
+import io.leme.store.base.Ticker;
+import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.groupcommit.EntryPacing;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+
+/// Keeps large envelopes from queueing in the log ahead of small ones. While small ones come, large
+/// ones have a batcher of their own, which has a single entry at a time with processors and disks.
+/// Otherwise all share one, which overlaps its entries for a higher rate.
+///
+/// Threads: any.
+public final class EnvelopeLanes {
+    static final int SMALL_BYTES = 16 << 10;
+    static final int LARGE_BYTES = 160 << 10;
+    private static final int LARGE_ENTRY_BYTES = 512 << 10;
+    static final Duration CONTENTION = Duration.ofSeconds(2);
+
+    private final EnvelopeBatcher usual;
+    private final EnvelopeBatcher large;
+    private final Ticker ticker;
+    private volatile long contendedUntilNanos;
+
+    /// Makes an [EntryPacing].
+    @FunctionalInterface
+    public interface PacingFactory {
+        EntryPacing create(long largeBytes, Runnable retry);
+    }
+
+    /// @param members number of members
+    /// @param log appends one entry
+    public EnvelopeLanes(
+            IntSupplier members,
+            Function<byte[], CompletableFuture<Outcome>> log,
+            Ticker ticker,
+            PacingFactory pacing) {
+        this.ticker = ticker;
+        this.contendedUntilNanos = ticker.nanos();
+        this.usual =
+                new EnvelopeBatcher(
+                        members,
+                        log,
+                        RatisLog.USUAL_ENVELOPE_BYTES,
+                        ticker,
+                        retry -> pacing.create(EnvelopeBatcher.LARGE_BYTES, retry));
+        this.large =
+                new EnvelopeBatcher(
+                        members,
+                        log,
+                        LARGE_ENTRY_BYTES,
+                        ticker,
+                        retry -> pacing.create(LARGE_BYTES, retry).withoutOverlap());
+    }
+
+    /// As [EntryPacing#preferFewEntries].
+    void preferFewEntries() {
+        usual.preferFewEntries();
+    }
+
+    /// The outcome of the entry that contains `envelope`.
+    CompletableFuture<Outcome> append(byte[] envelope) {
+        if (envelope.length <= SMALL_BYTES) {
+            contendedUntilNanos = ticker.nanos() + CONTENTION.toNanos();
+        }
+        boolean apart = envelope.length >= LARGE_BYTES && contendedUntilNanos - ticker.nanos() > 0;
+        return (apart ? large : usual).append(envelope);
+    }
+}
