@@ -32,12 +32,16 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Sends one put at a time to three members with TLS, and counts the resources used per put.
 public final class CostRun {
     private static final int MEMBERS = 3;
     private static final int KEYS = 100;
+    private static final int FIRST_PUTS = 1200;
+    private static final int FIRST_VALUE_BYTES = 30_000;
+    private static final String ALLOCATED = "leme_store_heap_allocated_bytes_total";
     private static final int MAX_TRACED_PUTS = 50;
 
     /// Lets all members finish one put before the next.
@@ -80,6 +84,7 @@ public final class CostRun {
                 var leadership = ClusterLeader.of(cluster.target())) {
             var run = new CostRun(cluster, directory, puts);
             run.connect(closer);
+            run.fillMemTables(connections.get(0));
             for (int bytes : valueSizes) {
                 var keys = KeyGenerator.ofObjects("/cost/" + bytes + "/", KEYS, bytes);
                 for (int offset : List.of(0, 1)) {
@@ -91,6 +96,14 @@ public final class CostRun {
             }
         }
         return columns;
+    }
+
+    /// A member allocates its memtables during its first writes, and reuses them afterwards.
+    private void fillMemTables(Channel member) {
+        var keys = KeyGenerator.ofObjects("/cost/first/", 1, FIRST_VALUE_BYTES);
+        for (int i = 0; i < FIRST_PUTS; i++) {
+            var _ = put(member, keys);
+        }
     }
 
     private long put(Channel member, KeyGenerator keys) {
@@ -126,6 +139,11 @@ public final class CostRun {
         var before = ClusterCounters.read(cluster, threads, scrape(), directory);
         repeat(puts, () -> slow.record(put));
         var after = ClusterCounters.read(cluster, threads, scrape(), directory);
+        // The scrape that reads the counter allocates megabytes, which the next one shows.
+        double[] ofScrape =
+                ClusterCounters.read(cluster, threads, scrape(), directory)
+                        .growth(ALLOCATED, after)
+                        .toArray();
 
         // Apart from the rest, because tracing stops a thread at each call.
         int traced = Math.min(puts, MAX_TRACED_PUTS);
@@ -135,7 +153,7 @@ public final class CostRun {
                         cluster.processIds(),
                         directory.resolve("strace.log"));
 
-        SequencedMap<String, Double> figures = figures(before, after);
+        SequencedMap<String, Double> figures = figures(before, after, ofScrape);
         figures.putFirst("system calls", calls / traced);
         figures.put("p50, ms", slow.millis(50));
         figures.put("p99, ms", slow.millis(99));
@@ -145,7 +163,8 @@ public final class CostRun {
         return figures;
     }
 
-    private SequencedMap<String, Double> figures(ClusterCounters before, ClusterCounters after) {
+    private SequencedMap<String, Double> figures(
+            ClusterCounters before, ClusterCounters after, double[] allocatedByScrape) {
         CollectorLog collections = after.collectionsSince(before);
         double seconds = after.processorSeconds() - before.processorSeconds();
         SequencedMap<String, Double> figures = new LinkedHashMap<>();
@@ -155,8 +174,11 @@ public final class CostRun {
                 "peer messages", after.growth("leme_store_peer_sent_messages_total", before).sum());
         figures.put(
                 "syncs", after.growth("etcd_disk_wal_fsync_duration_seconds_count", before).sum());
+        double[] withScrape = after.growth(ALLOCATED, before).toArray();
         var allocated =
-                after.growth("leme_store_heap_allocated_bytes_total", before).summaryStatistics();
+                IntStream.range(0, MEMBERS)
+                        .mapToDouble(i -> Math.max(0, withScrape[i] - allocatedByScrape[i]))
+                        .summaryStatistics();
         figures.put("allocated, KB", allocated.getSum() / 1e3);
         figures.put("  most on a member, KB", allocated.getMax() / 1e3);
         figures.put("promoted, KB", collections.promotedBytes() / 1e3);
