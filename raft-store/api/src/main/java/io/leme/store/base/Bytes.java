@@ -49,7 +49,7 @@ public final class Bytes implements ByteSource, Comparable<Bytes> {
     }
 
     /// As [#wrap], for a part of `array`. It keeps the whole array on the heap.
-    static Bytes slice(byte[] array, int offset, int length) {
+    public static Bytes slice(byte[] array, int offset, int length) {
         return new Bytes(array, Objects.checkFromIndexSize(offset, length, array.length), length);
     }
 

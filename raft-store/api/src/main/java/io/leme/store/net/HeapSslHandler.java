@@ -16,9 +16,6 @@ public final class HeapSslHandler extends SslHandler {
     private static final int HEADER_BYTES = 5;
     private static final int LENGTH_AT = 3;
 
-    /// A shorter record is not worth the copy.
-    private static final int MIN_RECORD_BYTES = 256;
-
     /// @param engine of the JDK, which takes one record at a time
     /// @param handshakes runs their computations
     public HeapSslHandler(SSLEngine engine, Executor handshakes) {
@@ -32,9 +29,7 @@ public final class HeapSslHandler extends SslHandler {
                 input.isReadable(HEADER_BYTES)
                         ? HEADER_BYTES + input.getUnsignedShort(input.readerIndex() + LENGTH_AT)
                         : 0;
-        if (length < MIN_RECORD_BYTES
-                || !input.isReadable(length)
-                || !handshakeFuture().isSuccess()) {
+        if (length == 0 || !input.isReadable(length) || !handshakeFuture().isSuccess()) {
             super.decode(context, input, output);
             return;
         }

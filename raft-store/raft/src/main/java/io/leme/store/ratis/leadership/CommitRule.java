@@ -14,6 +14,7 @@ import org.apache.ratis.server.impl.CommitIndex;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.raftlog.segmented.LogEnd;
 
 /// Commits the entries that a majority has on disk, on the thread that learns of it: the one that
 /// writes the log, or an event loop that has read a follower's reply. Ratis wakes a thread instead.
@@ -68,7 +69,7 @@ final class CommitRule {
         if (index <= committed) {
             return true;
         }
-        return arePlain(log.getEntries(committed + 1, index + 1), index - committed)
+        return arePlain(LogEnd.headers(log, committed + 1, index + 1), index - committed)
                 && (CommitIndex.advance(division, index, term)
                         || log.getLastCommittedIndex() >= index);
     }
@@ -90,7 +91,7 @@ final class CommitRule {
                 || members.getPeer(division.getId()) == null) {
             return;
         }
-        LogEntryHeader[] entries = log.getEntries(committed + 1, flushed + 1);
+        LogEntryHeader[] entries = LogEnd.headers(log, committed + 1, flushed + 1);
         if (!arePlain(entries, flushed - committed)
                 || entries[entries.length - 1].getTerm() != term.number()
                 || term.hasEnded()) {

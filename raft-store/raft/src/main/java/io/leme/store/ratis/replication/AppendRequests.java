@@ -11,6 +11,7 @@ import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.server.raftlog.segmented.LogEnd;
 import org.jspecify.annotations.Nullable;
 
 /// Makes the messages for one follower, and numbers them.
@@ -59,7 +60,7 @@ final class AppendRequests {
 
     private static List<LogEntryProto> read(RaftLog log, long first) throws RaftLogIOException {
         List<LogEntryProto> entries = new ArrayList<>(1);
-        long end = Math.min(log.getNextIndex(), first + MAX_ENTRIES);
+        long end = Math.min(LogEnd.nextIndex(log), first + MAX_ENTRIES);
         long bytes = 0;
         for (long index = first; index < end; index++) {
             LogEntryProto entry = log.get(index);

@@ -26,7 +26,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Converts requests from protobuf to commands. The requests have passed [RequestChecks].
 public final class RequestConverter {
@@ -93,7 +92,7 @@ public final class RequestConverter {
     public static Put put(PutRequest request) {
         return new Put(
                 bytes(request.getKey()),
-                Bytes.wrap(SharedArray.of(request.getValue())),
+                SharedArray.of(request.getValue()),
                 request.getLease(),
                 request.getPrevKv(),
                 request.getIgnoreValue(),
@@ -179,25 +178,24 @@ public final class RequestConverter {
 
     /// Gets the array behind a byte string, which protobuf shows only to an output.
     private static final class SharedArray extends ByteOutput {
-        private byte @Nullable [] last;
+        private Bytes last = Bytes.EMPTY;
 
         private SharedArray() {}
 
-        /// A copy only if the string has no array to itself. The caller must not modify it.
-        static byte[] of(ByteString bytes) {
+        /// Copies only a string that is not in one array.
+        static Bytes of(ByteString bytes) {
             var output = new SharedArray();
             try {
                 UnsafeByteOperations.unsafeWriteTo(bytes, output);
             } catch (IOException impossible) {
                 throw new UncheckedIOException("this output does not fail", impossible);
             }
-            byte[] array = output.last;
-            return array != null && array.length == bytes.size() ? array : bytes.toByteArray();
+            return output.last.length() == bytes.size() ? output.last : bytes(bytes);
         }
 
         @Override
         public void writeLazy(byte[] value, int offset, int length) {
-            last = length == value.length ? value : null;
+            last = length == 0 ? Bytes.EMPTY : Bytes.slice(value, offset, length);
         }
 
         @Override

@@ -2,16 +2,15 @@ package io.leme.store.rpc.http2;
 
 import io.grpc.Attributes;
 import io.grpc.Drainable;
-import io.grpc.KnownLength;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.netty.CallHeaders;
+import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.http2.UnaryMethods.Method;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -33,6 +32,7 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
     private final Method<ReqT, RespT> method;
     private final Http2Headers headers;
     private @Nullable Listener<ReqT> listener;
+    private @Nullable RequestBuffer received;
     private @Nullable ReqT request;
     private volatile boolean messageRequested;
     private boolean delivered;
@@ -67,11 +67,8 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
         if (length < 0 || data.getByte(start) != 0 || data.getInt(start + 1) != length) {
             return false;
         }
-        @Nullable ReqT parsed =
-                method.descriptor()
-                        .parseRequest(
-                                new Request(
-                                        data.slice(start + MessageStream.PREFIX_BYTES, length)));
+        received = new RequestBuffer(data.slice(start + MessageStream.PREFIX_BYTES, length));
+        @Nullable ReqT parsed = method.descriptor().parseRequest(received);
         if (!method.isSupported(parsed)) {
             return false;
         }
@@ -127,10 +124,13 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
     }
 
     /// Has to be called when the response has been written.
-    void complete() {
+    void complete(Status status) {
         ended = true;
         if (listener != null) {
             guarded(listener::onComplete);
+        }
+        if (status.isOk() && received != null) {
+            received.recycle();
         }
     }
 
@@ -210,12 +210,5 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
     public @Nullable String getAuthority() {
         CharSequence authority = headers.authority();
         return authority == null ? null : authority.toString();
-    }
-
-    /// Generated code parses a message of known length without copying it.
-    private static final class Request extends ByteBufInputStream implements KnownLength {
-        Request(ByteBuf message) {
-            super(message);
-        }
     }
 }

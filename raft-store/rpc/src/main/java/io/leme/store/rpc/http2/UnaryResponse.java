@@ -114,7 +114,7 @@ final class UnaryResponse implements FlowControlled {
     }
 
     private void endWith(Http2Headers headers, ChannelHandlerContext context) {
-        call.complete();
+        call.complete(status);
         var _ =
                 streams.encoder()
                         .writeHeaders(context, stream.id(), headers, 0, true, context.newPromise());
@@ -177,7 +177,7 @@ final class UnaryResponse implements FlowControlled {
     @Override
     public void writeComplete() {
         message.release();
-        call.complete();
+        call.complete(status);
         streams.end(stream);
     }
 

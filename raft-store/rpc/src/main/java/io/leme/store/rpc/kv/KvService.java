@@ -1,13 +1,16 @@
 package io.leme.store.rpc.kv;
 
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.command.Compact;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.CallerCredentials;
+import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.convert.QuotaCost;
@@ -62,16 +65,33 @@ public final class KvService extends KVGrpc.KVImplBase {
 
     /// The service, with the methods of `ranges`.
     public ServerServiceDefinition bind(RangeHandler ranges) {
-        var txn = KVGrpc.getTxnMethod();
-        var nested =
-                ProtoUtils.marshallerWithRecursionLimit(
-                        TxnRequest.getDefaultInstance(), MAX_MESSAGE_DEPTH);
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>(ranges.methods());
         methods.add(
-                ServerMethodDefinition.create(
-                        txn.toBuilder(nested, txn.getResponseMarshaller()).build(),
-                        ServerCalls.asyncUnaryCall(this::txn)));
+                write(
+                        KVGrpc.getPutMethod(),
+                        PutRequest.getDefaultInstance(),
+                        PutRequest.parser(),
+                        this::put));
+        methods.add(
+                write(
+                        KVGrpc.getTxnMethod(),
+                        TxnRequest.getDefaultInstance(),
+                        TxnRequest.parser(),
+                        this::txn));
         return ServiceDefinitions.with(bindService(), methods);
+    }
+
+    /// Nothing may keep the bytes of these requests after their response. [RequestConverter] copies
+    /// all but the values of puts, and apply takes those from the log.
+    private static <ReqT extends Message, RespT> ServerMethodDefinition<ReqT, RespT> write(
+            MethodDescriptor<ReqT, RespT> method,
+            ReqT prototype,
+            Parser<ReqT> parser,
+            ServerCalls.UnaryMethod<ReqT, RespT> handler) {
+        var requests = RequestBuffer.inPlace(prototype, parser, MAX_MESSAGE_DEPTH);
+        return ServerMethodDefinition.create(
+                method.toBuilder(requests, method.getResponseMarshaller()).build(),
+                ServerCalls.asyncUnaryCall(handler));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.apache.ratis.server.raftlog.segmented;
 
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /// Finds the end of the log, which a leader needs a dozen times for each entry. Ratis 3.3.0 takes a
@@ -9,6 +10,16 @@ import org.apache.ratis.server.raftlog.RaftLog;
 /// Threads: any.
 public final class LogEnd {
     private LogEnd() {}
+
+    /// As [RaftLog#getEntries], without its lock for a single entry of the open segment.
+    public static LogEntryHeader[] headers(RaftLog log, long from, long until) {
+        LogSegment open = ((SegmentedRaftLog) log).getRaftLogCache().getOpenSegment();
+        LogSegment.LogRecord only =
+                open == null || until != from + 1 ? null : open.getLogRecord(from);
+        return only == null
+                ? log.getEntries(from, until)
+                : new LogEntryHeader[] {only.getLogEntryHeader()};
+    }
 
     /// As [RaftLog#getNextIndex].
     public static long nextIndex(RaftLog log) {
