@@ -49,7 +49,7 @@ class UnreadResponsesTest {
 
     /// The limit of a request is the size of its response. A serializable one asks for memory
     /// first.
-    private final class Sized extends KVGrpc.KVImplBase {
+    private static final class Sized extends KVGrpc.KVImplBase {
         @Override
         public void range(RangeRequest request, StreamObserver<RangeResponse> observer) {
             if (request.getSerializable()

@@ -27,7 +27,7 @@ final class ProposalQueue {
 
     private final GroupCommitLimits limits;
     private final Ticker ticker;
-    private final WriteBudget budget;
+
     private final Map<WriteLane, LaneAdmission> lanes = new EnumMap<>(WriteLane.class);
     private final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
     private final ArrayDeque<Proposal> leavingAlone = new ArrayDeque<>();
@@ -41,7 +41,7 @@ final class ProposalQueue {
     /// @param alarm leads to a call of [#admitDue]
     ProposalQueue(GroupCommitLimits limits, WriteBudget budget, Ticker ticker, RetryAlarm alarm) {
         this.limits = limits;
-        this.budget = budget;
+
         this.ticker = ticker;
         this.periodStartNanos = ticker.nanos();
         for (WriteLane lane : WriteLane.values()) {

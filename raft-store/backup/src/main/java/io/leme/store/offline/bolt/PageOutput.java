@@ -137,7 +137,7 @@ final class PageOutput {
             page.putLong(id).putShort((short) flags).putShort((short) count).putInt(pages - 1);
             content.accept(page);
             try {
-                target.write(page.array(), 0, size);
+                target.write(buffer, 0, size);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

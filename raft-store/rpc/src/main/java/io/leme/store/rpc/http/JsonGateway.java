@@ -67,16 +67,16 @@ public final class JsonGateway {
     private static CompletableFuture<HttpReply> postOffLoop(
             GatewayCall<?, ?> call, ByteString body) {
         var reply = new CompletableFuture<HttpReply>();
-        var started =
-                CompletableFuture.supplyAsync(
-                        () -> reply.isCancelled() ? reply : post(call, body),
-                        Thread::startVirtualThread);
         var _ =
-                started.thenCompose(
-                                posted -> {
+                CompletableFuture.completedFuture(body)
+                        .thenComposeAsync(
+                                bytes -> {
+                                    CompletableFuture<HttpReply> posted =
+                                            reply.isCancelled() ? reply : post(call, bytes);
                                     var _ = reply.whenComplete((_, _) -> posted.cancel(true));
                                     return posted;
-                                })
+                                },
+                                Thread::startVirtualThread)
                         .handle((done, failure) ->
                                 failure == null
                                         ? reply.complete(done)
