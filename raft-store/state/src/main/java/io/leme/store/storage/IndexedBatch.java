@@ -140,6 +140,6 @@ public final class IndexedBatch implements Reader {
     }
 
     private Map<Bytes, Change> changesOf(Table table) {
-        return changes.computeIfAbsent(table, _ -> new HashMap<>());
+        return changes.computeIfAbsent(table, _ -> new HashMap<>(2));
     }
 }

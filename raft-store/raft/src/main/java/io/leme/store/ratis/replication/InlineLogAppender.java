@@ -21,6 +21,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.server.raftlog.segmented.EntryCache;
 import org.apache.ratis.server.raftlog.segmented.LogEnd;
@@ -49,6 +50,7 @@ public final class InlineLogAppender extends LogAppenderBase {
 
     private final Ticker ticker;
     private final long heartbeatMillis;
+    private final RaftLog log;
     private final FollowerLink link;
     private final CommitNotifier notices;
     private final ReplicationProgress progress;
@@ -70,6 +72,7 @@ public final class InlineLogAppender extends LogAppenderBase {
             FollowerLink link,
             CommitNotifier notices) {
         super(division, state, follower);
+        log = division.getRaftLog();
         this.ticker = pace.ticker();
         this.heartbeatMillis = pace.heartbeatMillis();
         this.link = link;
@@ -117,6 +120,12 @@ public final class InlineLogAppender extends LogAppenderBase {
                 && (progress.remedy() != Remedy.NONE
                         || (!UnneededSnapshot.isLogEnough(getRaftLog(), getFollower())
                                 && super.shouldInstallSnapshot(hasSnapshot)));
+    }
+
+    /// Ratis would allocate a lambda in each of the many calls for an entry.
+    @Override
+    public RaftLog getRaftLog() {
+        return log;
     }
 
     @Override
