@@ -42,6 +42,7 @@ public final class ApiGrowth {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
     private static final int DEFINITION_BYTES = 50_000;
+    private static final int NAMESPACES = 40;
     private static final int KINDS_PER_GROUP = 10;
     private static final int WATCHES_PER_CONNECTION = 90;
 
@@ -114,18 +115,28 @@ public final class ApiGrowth {
         defineKinds(size, 1);
         WatchLines namespaces = watch(connections, 0, "/api/v1/namespaces?");
         return () -> {
-            BenchNamespace namespace = namespaceWithConfigMaps();
-            long nanos =
-                    time(() -> {
-                        connections.call(OutgoingRequest.delete(namespace.path())).await(200, 202);
-                        check(
-                                namespaces.await(line -> line.contains("\"DELETED\""), TIMEOUT),
-                                "no controller has finalized the namespace");
-                    });
-            var left = connections.call(OutgoingRequest.get(namespace.configMaps())).json(200);
+            List<BenchNamespace> all = new ArrayList<>();
+            while (all.size() < NAMESPACES) {
+                all.add(namespaceWithConfigMaps());
+            }
+            connections.require(
+                    "a deletion", NAMESPACES, i -> OutgoingRequest.delete(all.get((int) i).path()));
+            // Controllers wait five seconds before they begin, which would hide their work.
+            awaitDeletions(namespaces, 1);
+            long nanos = time(() -> awaitDeletions(namespaces, NAMESPACES - 1));
+            var left = connections.call(OutgoingRequest.get(all.getLast().configMaps())).json(200);
             checkCount("config maps", left.path("items").size(), 0);
             return nanos;
         };
+    }
+
+    private static void awaitDeletions(WatchLines namespaces, int count)
+            throws IOException, InterruptedException {
+        for (int i = 0; i < count; i++) {
+            check(
+                    namespaces.await(line -> line.contains("\"DELETED\""), TIMEOUT),
+                    "no controller has finalized a namespace");
+        }
     }
 
     private TimedOperation definitions(int size) throws IOException, InterruptedException {

@@ -27,6 +27,8 @@ public final class GrowthRun {
     private static final List<String> HEADING =
             List.of("row", "N", "server", "at N, ms", "at 10 N, ms", "ratio", "bound", "");
 
+    private static final Duration LONGEST_CATCH_UP = Duration.ofSeconds(6);
+
     private final Phases phases;
     private final int minRounds;
     private final ResultCollector collector;
@@ -116,10 +118,18 @@ public final class GrowthRun {
             var atTenN = threads.submit(() -> setUp(row, contender, FACTOR).start(closer));
             try {
                 TimedOperation atN = setUp(row, contender, 1).start(closer);
+                long start = System.nanoTime();
                 while (!atTenN.isDone()) {
                     var _ = atN.nanos();
                 }
-                takeTurns(List.of(new Turn(atN, small), new Turn(atTenN.get(), large)));
+                var turns = List.of(new Turn(atN, small), new Turn(atTenN.get(), large));
+                // Only the server at N has compiled the operation so far.
+                repeat(
+                        turns,
+                        Duration.ofNanos(
+                                Math.min(System.nanoTime() - start, LONGEST_CATCH_UP.toNanos())),
+                        0);
+                takeTurns(turns);
             } catch (ExecutionException e) {
                 throw new IOException("at 10 N: " + e.getCause(), e);
             } finally {

@@ -180,6 +180,8 @@ public final class StoreGrowth {
         Load large = Loads.put(connections, KeyGenerator.ofObjects(PREFIX, FEW_KEYS.count(), size));
         return () -> {
             send(large, FEW_KEYS.count());
+            // The first write after many concurrent ones waits for their callers to come again.
+            Loads.putAll(connections, new KeyGenerator("other/", 1, 0));
             long nanos = time(() -> Loads.putAll(connections, FEW_KEYS));
             var first = kv().range(Loads.all(FEW_KEYS).setLimit(1).build()).getKvsList();
             check(
