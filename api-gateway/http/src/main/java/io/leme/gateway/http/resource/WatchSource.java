@@ -19,11 +19,13 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
     private final ObjectWatch watch;
     private final WatchEventEncoder events;
     private final WatchWriteInterval pace;
+    private final Runnable countEvent;
 
     WatchSource(ObjectWatch watch, WatchEventEncoder events, WatchWriteInterval pace) {
         this.watch = watch;
         this.events = events;
         this.pace = pace;
+        this.countEvent = pace.newCounter();
     }
 
     @Override
@@ -116,7 +118,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
 
     /// @return false for the last signal
     private boolean add(WatchSignal signal, List<Message> messages) {
-        pace.count();
+        countEvent.run();
         return switch (signal) {
             case WatchSignal.Changed changed -> messages.add(events.changed(changed));
             case WatchSignal.Bookmark bookmark -> messages.add(events.bookmark(bookmark));

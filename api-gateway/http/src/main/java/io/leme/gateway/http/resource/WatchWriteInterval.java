@@ -10,9 +10,10 @@ import java.util.function.LongSupplier;
 /// The minimum interval between two writes of a watch, and the size of a write.
 ///
 /// A write costs a thread wake-up, a TLS record and a system call, much more than another event in
-/// the same write. So the interval grows with the number of open watches: close to zero with a few,
-/// 32 ms with a thousand. It also grows, to a few milliseconds, while all watches together send
-/// thousands of events a second. The first event after an idle time does not wait for it.
+/// the same write. So the interval grows with the number of watches that have had an event in the
+/// last second or two: close to zero with a few, 32 ms with a thousand. It also grows, to a few
+/// milliseconds, while all watches together send thousands of events a second. The first event
+/// after an idle time does not wait for it.
 ///
 /// Threads: any.
 final class WatchWriteInterval {
@@ -26,6 +27,7 @@ final class WatchWriteInterval {
     private static final long NANOS_EACH_EVENT = 2_000;
     private static final long LONGEST_UNDER_LOAD_NANOS = 6_000_000;
     private static final long SAMPLE_NANOS = 100_000_000;
+    private static final long PERIOD_NANOS = 1_000_000_000;
 
     /// For one write of each open watch together, because a client that does not read holds it.
     private static final int ALL_WRITES_BYTES = 4 * 1024 * 1024;
@@ -39,9 +41,16 @@ final class WatchWriteInterval {
     private final AtomicLong sampledNanos;
     private volatile long underLoadNanos;
 
+    /// The watches with an event in this period, and in the one before.
+    private final AtomicInteger active = new AtomicInteger();
+
+    private volatile int activeBefore;
+    private volatile long periodStartNanos;
+
     WatchWriteInterval(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.sampledNanos = new AtomicLong(nanoTime.getAsLong());
+        this.periodStartNanos = sampledNanos.get();
     }
 
     void opened() {
@@ -52,9 +61,20 @@ final class WatchWriteInterval {
         open.decrementAndGet();
     }
 
-    /// Counts an event for one watch.
-    void count() {
-        events.increment();
+    /// Returns what one watch runs for each of its events, on one thread at a time.
+    Runnable newCounter() {
+        return new Runnable() {
+            private long countedIn = periodStartNanos - 1;
+
+            @Override
+            public void run() {
+                events.increment();
+                if (countedIn != periodStartNanos) {
+                    countedIn = periodStartNanos;
+                    active.incrementAndGet();
+                }
+            }
+        };
     }
 
     /// The size at which a write takes no further event, and the next one does not wait.
@@ -68,7 +88,8 @@ final class WatchWriteInterval {
     /// The current interval.
     long pauseNanos() {
         sample();
-        return Math.clamp(open.get() * NANOS_EACH, underLoadNanos, LONGEST_NANOS);
+        int watches = Math.min(open.get(), Math.max(active.get(), activeBefore));
+        return Math.clamp(watches * NANOS_EACH, underLoadNanos, LONGEST_NANOS);
     }
 
     private void sample() {
@@ -78,6 +99,10 @@ final class WatchWriteInterval {
             long perSecond = events.sumThenReset() * TimeUnit.SECONDS.toNanos(1) / (now - last);
             long beyond = perSecond - QUIET_EVENTS_PER_SECOND;
             underLoadNanos = Math.clamp(beyond * NANOS_EACH_EVENT, 0, LONGEST_UNDER_LOAD_NANOS);
+            if (now - periodStartNanos >= PERIOD_NANOS) {
+                activeBefore = active.getAndSet(0);
+                periodStartNanos = now;
+            }
         }
     }
 

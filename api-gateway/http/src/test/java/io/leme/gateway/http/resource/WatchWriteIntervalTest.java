@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 class WatchWriteIntervalTest {
     private final AtomicLong nanos = new AtomicLong();
     private final WatchWriteInterval interval = new WatchWriteInterval(nanos::get);
+    private final Runnable countEvent = interval.newCounter();
 
     @Test
     void writesArePacedOnlyWhileThereAreManyEvents() {
@@ -16,6 +17,17 @@ class WatchWriteIntervalTest {
 
         assertThat(afterASecondOf(1_500)).isLessThan(Duration.ofNanos(100_000));
         assertThat(afterASecondOf(100_000)).isEqualTo(Duration.ofMillis(6));
+        assertThat(afterASecondOf(10)).isLessThan(Duration.ofNanos(100_000));
+    }
+
+    @Test
+    void watchesWithoutEventsDelayNoOther() {
+        for (int i = 0; i < 1000; i++) {
+            interval.opened();
+            interval.newCounter().run();
+        }
+
+        assertThat(afterASecondOf(10)).isEqualTo(Duration.ofMillis(32));
         assertThat(afterASecondOf(10)).isLessThan(Duration.ofNanos(100_000));
     }
 
@@ -32,7 +44,7 @@ class WatchWriteIntervalTest {
 
     private Duration afterASecondOf(int events) {
         for (int i = 0; i < events; i++) {
-            interval.count();
+            countEvent.run();
         }
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         return Duration.ofNanos(interval.pauseNanos());
