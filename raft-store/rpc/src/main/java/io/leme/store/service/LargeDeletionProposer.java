@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Proposes a deletion again that was refused as too large, after raising the format to one that
 /// allows it. So a cluster that never deletes that much can go back to an earlier release.
@@ -29,7 +30,7 @@ public record LargeDeletionProposer(
 
     @Override
     public CompletableFuture<Result> propose(Command command, Author author, Requester requester) {
-        if (!mayBeLarge(command) || isAllowed()) {
+        if (!mayBeLarge(command) || isAllowed() || mayReturnMuch(command)) {
             return proposer.propose(command, author, requester);
         }
         Supplier<CompletableFuture<Result>> attempt =
@@ -61,6 +62,22 @@ public record LargeDeletionProposer(
             case DeleteRange delete -> delete.mayBeLarge();
             case Transaction txn -> mayBeLarge(txn.success()) || mayBeLarge(txn.failure());
             default -> command instanceof RevokeLease;
+        };
+    }
+
+    /// Such a command may have been refused for its results, against which the format does not
+    /// help.
+    private static boolean mayReturnMuch(Command command) {
+        return switch (command) {
+            case CallerCommand caller -> mayReturnMuch(caller.command());
+            case DeleteRange delete -> delete.prevKv() && !delete.hasFewKeys();
+            case Transaction txn ->
+                    Stream.concat(txn.success().stream(), txn.failure().stream())
+                            .anyMatch(each ->
+                                    each instanceof Command inner
+                                            ? mayReturnMuch(inner)
+                                            : !each.hasFewKeys());
+            default -> false;
         };
     }
 

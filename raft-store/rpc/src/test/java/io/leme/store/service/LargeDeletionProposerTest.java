@@ -6,6 +6,7 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.Transaction;
@@ -44,6 +45,10 @@ final class LargeDeletionProposerTest {
     void theFormatStaysIfItWouldNotHelp() {
         assertThat(propose(new DeleteRange(KeyInterval.EVERYTHING, true)))
                 .isCompletedExceptionally();
+        var reading =
+                new Transaction(
+                        List.of(), List.of(ALL, Range.of(KeyInterval.EVERYTHING)), List.of());
+        assertThat(propose(reading)).isCompletedExceptionally();
         error = StoreError.TIMEOUT;
         assertThat(propose(ALL)).isCompletedExceptionally();
 
