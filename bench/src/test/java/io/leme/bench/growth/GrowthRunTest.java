@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A server is a function from the size to the milliseconds that it claims.
+/// The fake servers compute their times from the size, so nothing is measured.
 class GrowthRunTest {
     private final GrowthRun run =
             new GrowthRun(new Phases(Duration.ZERO, Duration.ofNanos(1)), 5, _ -> {});

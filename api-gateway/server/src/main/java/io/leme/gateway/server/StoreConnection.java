@@ -35,7 +35,7 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
     /// For each watch of the store, which keeps further events in its history.
     private static final long WATCH_BUFFER_BYTES = 2 << 20;
 
-    /// One thread at each end serves a connection, which would bound the rate on many processors.
+    /// Requests use several connections, because one thread serves each and would limit the rate.
     private static final int REQUEST_CONNECTIONS =
             Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
 

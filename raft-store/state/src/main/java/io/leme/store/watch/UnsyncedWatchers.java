@@ -28,7 +28,7 @@ final class UnsyncedWatchers {
         connections.add(stream.connection);
     }
 
-    /// Returns no watchers if no stream takes history.
+    /// Returns the watchers of the next read, or none if no stream has room for past events.
     List<HubWatcher> nextTurn() {
         for (Iterator<WatchConnection> all = connections.iterator(); all.hasNext(); ) {
             SequencedSet<HubWatchStream> streams = all.next().catchingUp;

@@ -41,7 +41,7 @@ public final class RecentPages {
         publishedRevision = position.revision();
     }
 
-    /// No published state lacks events above this revision.
+    /// Every published state has all its events above this revision.
     long compactRevision() {
         return compactRevision;
     }

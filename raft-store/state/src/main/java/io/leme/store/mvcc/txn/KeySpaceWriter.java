@@ -122,8 +122,8 @@ public final class KeySpaceWriter {
         }
     }
 
-    /// What the last command has left to do. If that is not null, its result replaces the
-    /// command's.
+    /// Returns the deletion that the last command has begun, or null. The deletion gives that
+    /// command its result.
     public @Nullable LargeDeletion largeDeletion() {
         return largeDeletion;
     }
