@@ -30,6 +30,11 @@ public interface EntryLog {
         record Unknown(String why) implements Outcome {}
     }
 
-    /// Tells that an entry is dear at present, so that the next one should wait for all members.
-    default void preferFewEntries() {}
+    /// Tells the log that entries are expensive at present, so that the next should wait for all
+    /// callers.
+    ///
+    /// @return whether a leader joins submissions into entries, which a single member does not
+    default boolean preferFewEntries() {
+        return false;
+    }
 }

@@ -145,7 +145,7 @@ public final class BatchDelay {
             maxDelayNanos = 0;
         } else {
             long calmNanos = Math.min((long) (SHARE * flightNanos), MAX_DELAY.toNanos());
-            maxDelayNanos = (long) (calmNanos * stretch());
+            maxDelayNanos = expected > 1 ? (long) (calmNanos * stretch()) : 0;
         }
     }
 

@@ -64,6 +64,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private final ProposalQueue queue;
     private final InFlightEntries inFlight;
     private final WatchBackpressure watchers;
+    private final LeaderBatching leaderBatching;
     private boolean closed;
     private long lastAppliedNanos;
 
@@ -97,6 +98,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                         environment.watcherReads(),
                         alarm,
                         this::sendDue);
+        this.leaderBatching = new LeaderBatching(ticker);
         this.inFlight =
                 new InFlightEntries(
                         firstSequence,
@@ -109,7 +111,8 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                                         alarm,
                                         this::sendDue)
                                 .forEnvelopes(),
-                        watchers);
+                        watchers,
+                        leaderBatching);
         AlignedTimer.repeat(environment.timers(), ticker, TIMEOUT_CHECK, this::expire);
     }
 
@@ -218,7 +221,9 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         watchers.delivering(receivers);
         if (receivers >= WatchBackpressure.MANY_WATCHERS) {
             inFlight.preferFewEntries();
-            log.preferFewEntries();
+            if (log.preferFewEntries()) {
+                leaderBatching.reachedManyWatchers();
+            }
         }
     }
 

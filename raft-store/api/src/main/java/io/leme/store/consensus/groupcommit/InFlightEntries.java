@@ -16,13 +16,17 @@ final class InFlightEntries {
     private final ProposalQueue queue;
     private final EntryPacing pacing;
     private final WatchBackpressure watchers;
+    private final LeaderBatching leaderBatching;
     private long nextSequence;
+    private int commandsInSlots;
 
     InFlightEntries(
             long firstSequence,
             ProposalQueue queue,
             EntryPacing pacing,
-            WatchBackpressure watchers) {
+            WatchBackpressure watchers,
+            LeaderBatching leaderBatching) {
+        this.leaderBatching = leaderBatching;
         this.nextSequence = firstSequence;
         this.queue = queue;
         this.pacing = pacing;
@@ -37,16 +41,22 @@ final class InFlightEntries {
     /// Begins the next entry, or returns null if none is due.
     @Nullable InFlightEntry beginNext(Ticker ticker) {
         queue.admitDue();
-        if (isNextDue()) {
-            return begin(queue.removeBatch(), ticker.nanos());
+        if (!queue.isEmpty()) {
+            boolean singly = leaderBatching.appliesTo(commandsInSlots + queue.size());
+            if (isNextDue(singly)) {
+                return begin(
+                        singly ? List.of(queue.remove()) : queue.removeBatch(), ticker.nanos());
+            }
         }
         Proposal large = queue.pollAlone();
         return large == null ? null : begin(List.of(large), ticker.nanos());
     }
 
-    private boolean isNextDue() {
-        return !queue.isEmpty()
-                && pacing.mayLeave(queue.size(), queue.bytes())
+    private boolean isNextDue(boolean singly) {
+        if (singly) {
+            return !watchers.awaitsReads();
+        }
+        return pacing.mayLeave(queue.size(), queue.bytes())
                 && (pacing.isLarge(queue.bytes()) || !watchers.shouldWait());
     }
 
@@ -57,6 +67,7 @@ final class InFlightEntries {
         // The budget of its lane paces a command that leaves alone.
         entry.holdsSlot = !batch.getFirst().leavesAlone();
         if (entry.holdsSlot) {
+            commandsInSlots += batch.size();
             pacing.left(entry.bytes);
             watchers.batchSent();
         }
@@ -94,6 +105,7 @@ final class InFlightEntries {
     void releaseSlot(InFlightEntry entry) {
         if (entry.holdsSlot) {
             entry.holdsSlot = false;
+            commandsInSlots -= entry.proposals.size();
             pacing.completed(entry.bytes, entry.leftNanos, entry.proposals.size(), queue.size());
         }
     }

@@ -97,7 +97,8 @@ final class WatchBackpressure {
         return true;
     }
 
-    private boolean awaitsReads() {
+    /// As [#shouldWait], but only for watchers that have fallen behind.
+    boolean awaitsReads() {
         OptionalLong readsNow = reads.get();
         if (readsNow.isEmpty() || readsNow.equals(readsInVain) || load.getAsDouble() < BUSY) {
             return false;

@@ -66,6 +66,38 @@ class GroupCommitTest {
     }
 
     @Test
+    void aFewWritesToManyWatchersAreForwardedSingly() {
+        GroupCommit batching = proposals(100);
+        batching.delivering(WatchBackpressure.MANY_WATCHERS);
+
+        proposeAll(batching, "1", "2", "3", "4", "5", "6", "7", "8", "9", "10");
+
+        assertThat(log.entries).hasSize(8).allMatch(entry -> entry.commands().size() == 1);
+    }
+
+    @Test
+    void aMemberBatchesAgainWhenTheWatchersAreGone() {
+        GroupCommit batching = proposals(100);
+        batching.delivering(WatchBackpressure.MANY_WATCHERS);
+        ticker.advance(LeaderBatching.MEMORY);
+
+        proposeAll(batching, "1", "2", "3");
+
+        assertThat(log.size()).isEqualTo(1);
+    }
+
+    @Test
+    void aSingleMemberBatchesWritesToManyWatchersItself() {
+        log.joinsEntries = false;
+        GroupCommit batching = proposals(100);
+        batching.delivering(WatchBackpressure.MANY_WATCHERS);
+
+        proposeAll(batching, "1", "2", "3");
+
+        assertThat(log.size()).isEqualTo(1);
+    }
+
+    @Test
     void timeAndAuthorAreWrittenOnlyWhenTheStateHasStamps() {
         Author author = Author.ofStoreUser("root");
 

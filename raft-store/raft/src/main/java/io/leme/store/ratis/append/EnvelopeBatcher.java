@@ -24,6 +24,9 @@ public final class EnvelopeBatcher {
     /// So many bytes are worth an entry of their own.
     public static final int LARGE_BYTES = 72 << 10;
 
+    private static final long SMALL_ENVELOPE_BYTES = 4 << 10;
+    private static final int REPEATEDLY = 3;
+
     private final IntSupplier members;
     private final Function<byte[], CompletableFuture<Outcome>> log;
     private final int maxEntryBytes;
@@ -32,6 +35,9 @@ public final class EnvelopeBatcher {
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Pending> queue = new ArrayDeque<>();
     private long queuedBytes;
+
+    /// So many entries in a row have completed while envelopes waited.
+    private int entriesWithWaiting;
 
     private static final class Pending {
         final byte[] envelope;
@@ -76,9 +82,10 @@ public final class EnvelopeBatcher {
         return pending.outcome;
     }
 
-    /// As [EntryPacing#preferFewEntries].
-    void preferFewEntries() {
+    /// As [io.leme.store.consensus.EntryLog#preferFewEntries].
+    boolean preferFewEntries() {
         pacing.preferFewEntries();
+        return members.getAsInt() > 1;
     }
 
     /// Appends entries as long as some are due.
@@ -135,15 +142,31 @@ public final class EnvelopeBatcher {
     private void completed(Batch batch) {
         lock.lock();
         try {
-            // One envelope of each member is expected, though some members may have sent two.
             int waiting = queue.size();
             int missing =
-                    Math.clamp(members.getAsInt() - (long) waiting, 0, batch.envelopes.size());
+                    Math.clamp(expectedAfter(batch) - (long) waiting, 0, batch.envelopes.size());
             pacing.completed(batch.bytes, batch.leftNanos, missing, waiting);
         } finally {
             lock.unlock();
         }
         appendDue();
+    }
+
+    /// The most envelopes for which the next entry waits.
+    ///
+    /// A member may have sent two large ones only because the first was full. Small ones come
+    /// again, but a follower may answer its callers before the entry completes here, so those that
+    /// wait may be from the same callers. They count as further callers only if that is seen
+    /// repeatedly.
+    private int expectedAfter(Batch batch) {
+        int answered = batch.envelopes.size();
+        if (batch.bytes > answered * SMALL_ENVELOPE_BYTES) {
+            return members.getAsInt();
+        }
+        entriesWithWaiting = queue.isEmpty() ? 0 : Math.min(entriesWithWaiting + 1, REPEATEDLY);
+        return Math.max(
+                members.getAsInt(),
+                answered + (entriesWithWaiting == REPEATEDLY ? queue.size() : 0));
     }
 
     private static byte[] join(List<Pending> batch) {

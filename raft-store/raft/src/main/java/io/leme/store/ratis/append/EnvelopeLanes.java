@@ -55,9 +55,9 @@ public final class EnvelopeLanes {
                         retry -> pacing.create(LARGE_BYTES, retry).withoutOverlap());
     }
 
-    /// As [EntryPacing#preferFewEntries].
-    void preferFewEntries() {
-        usual.preferFewEntries();
+    /// As [io.leme.store.consensus.EntryLog#preferFewEntries].
+    boolean preferFewEntries() {
+        return usual.preferFewEntries();
     }
 
     /// The outcome of the entry that contains `envelope`.

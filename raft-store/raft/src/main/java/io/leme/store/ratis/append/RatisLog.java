@@ -73,8 +73,8 @@ public final class RatisLog implements EntryLog {
     }
 
     @Override
-    public void preferFewEntries() {
-        local.preferFewEntries();
+    public boolean preferFewEntries() {
+        return local.preferFewEntries();
     }
 
     @Override

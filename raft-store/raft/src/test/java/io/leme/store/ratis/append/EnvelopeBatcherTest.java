@@ -120,6 +120,44 @@ final class EnvelopeBatcherTest {
     }
 
     @Test
+    void callersThatTakeTurnsInTwoGroupsComeToShareAnEntry() {
+        appendEach("abcdefgh");
+
+        repeatCallers(6);
+
+        assertThat(entries.getLast()).hasSize(8);
+    }
+
+    @Test
+    void aCallerThatAFollowerAnsweredEarlyIsNotAwaitedTwice() {
+        appendEach("abcdefgh");
+        repeatCallers(6);
+
+        append("1");
+        commitLast();
+        appendEach("2345678");
+
+        assertThat(entries.getLast()).isEqualTo("12345678");
+    }
+
+    private void repeatCallers(int rounds) {
+        for (int i = 0; i < rounds; i++) {
+            String answered = entries.getLast();
+            commitLast();
+            appendEach(answered);
+        }
+    }
+
+    private void commitLast() {
+        ticker.advance(Duration.ofMillis(1));
+        outcomes.getLast().complete(new Outcome.Committed());
+    }
+
+    private void appendEach(String letters) {
+        letters.chars().forEach(letter -> append(Character.toString(letter)));
+    }
+
+    @Test
     void muchDoesNotWaitForWhoIsMissing() {
         append("one");
         append("two");
