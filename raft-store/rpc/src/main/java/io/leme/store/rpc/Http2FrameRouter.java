@@ -49,7 +49,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         this.streams = streams;
         this.unary = unary;
         this.admission = new MessageAdmission(handler, new AdmittedFrames(listener), memory);
-        this.joiner = new RequestJoiner(handler.connection());
+        this.joiner = new RequestJoiner(handler.connection(), memory.maxMessageBytes());
         this.openStreams = openStreams;
     }
 

@@ -10,9 +10,12 @@ import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
+import io.leme.store.base.SpareArrays;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
 import java.io.InputStream;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The bytes of one request. A write is parsed in place, in an array that the next request of the
@@ -22,10 +25,12 @@ import org.jspecify.annotations.Nullable;
 public final class RequestBuffer extends ByteBufInputStream implements KnownLength {
     private static final int MIN_BYTES = 1 << 10;
 
-    /// Arrays are a multiple of this, so that they fit requests of a similar size.
-    private static final int STEP_BYTES = 256;
+    /// Each doubling has so many sizes of arrays, so that they fit requests of a similar size.
+    private static final int SIZES_PER_DOUBLING = 8;
 
-    private static final ThreadLocal<byte @Nullable []> SPARE = new ThreadLocal<>();
+    /// The unused arrays by their size.
+    private static final ThreadLocal<Map<Integer, SpareArrays>> SPARES =
+            ThreadLocal.withInitial(HashMap::new);
 
     private final ByteBuf message;
     private byte @Nullable [] array;
@@ -71,7 +76,7 @@ public final class RequestBuffer extends ByteBufInputStream implements KnownLeng
     /// command may still be on its way into the log.
     public void recycle() {
         if (array != null) {
-            SPARE.set(array);
+            spares(array.length).add(array);
             array = null;
         }
     }
@@ -93,13 +98,12 @@ public final class RequestBuffer extends ByteBufInputStream implements KnownLeng
         }
     }
 
-    /// A much larger array is left alone, because the request has reserved memory by its own size.
     private static byte[] take(int length) {
-        byte[] spare = SPARE.get();
-        if (spare == null || spare.length < length || spare.length > length + length / 2) {
-            return new byte[Math.ceilDiv(length, STEP_BYTES) * STEP_BYTES];
-        }
-        SPARE.set(null);
-        return spare;
+        int step = Integer.highestOneBit(length) / SIZES_PER_DOUBLING;
+        return spares(Math.ceilDiv(length, step) * step).take();
+    }
+
+    private static SpareArrays spares(int size) {
+        return SPARES.get().computeIfAbsent(size, SpareArrays::new);
     }
 }

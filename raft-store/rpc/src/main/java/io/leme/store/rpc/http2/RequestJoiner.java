@@ -1,5 +1,6 @@
 package io.leme.store.rpc.http2;
 
+import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http2.Http2Connection;
@@ -11,14 +12,17 @@ import org.jspecify.annotations.Nullable;
 /// KB, such as most pods. [MessageAdmission] has reserved the memory. Belongs to the connection's
 /// event loop.
 public final class RequestJoiner {
-    /// The largest request that is joined. It must be below gRPC's size limit, which the fast path
-    /// does not check, and below the flow-control window, because held frames are not acknowledged.
-    private static final int MAX_BYTES = 256 << 10;
+    /// A joined request must fit into the flow-control window, because held frames are not
+    /// acknowledged.
+    private static final int MAX_BYTES = NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW;
 
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey key;
+    private final long maxBytes;
 
-    public RequestJoiner(Http2Connection connection) {
+    /// @param maxMessageBytes gRPC's size limit, which the fast path does not check
+    public RequestJoiner(Http2Connection connection, long maxMessageBytes) {
+        this.maxBytes = Math.min(MAX_BYTES, maxMessageBytes);
         this.connection = connection;
         this.key = connection.newKey();
     }
@@ -36,7 +40,7 @@ public final class RequestJoiner {
         ByteBuf held = stream.getProperty(key);
         if (held == null) {
             long bytes = announcedBytes(frame);
-            if (endOfStream || bytes <= frame.readableBytes() || bytes > MAX_BYTES) {
+            if (endOfStream || bytes <= frame.readableBytes() || bytes > maxBytes) {
                 return frame.retain();
             }
             held = buffers.buffer((int) bytes);

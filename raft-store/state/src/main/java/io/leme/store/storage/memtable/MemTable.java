@@ -2,6 +2,7 @@ package io.leme.store.storage.memtable;
 
 import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.SpareArrays;
 import io.leme.store.storage.Table;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -69,6 +70,9 @@ final class MemTable {
     private final Consumer<MemTable> recycler;
     private final AtomicInteger references = new AtomicInteger();
     private final int[] chains = new int[CHAINS];
+
+    private final SpareArrays spareChunks = new SpareArrays(CHUNK_BYTES);
+
     private final SortedIndex[] sortedIndexes = new SortedIndex[Table.values().length];
     private volatile int[] index = new int[INITIAL_ROWS << NUMBERS_PER_ROW_SHIFT];
     private volatile byte[][] chunks = new byte[0][];
@@ -104,6 +108,9 @@ final class MemTable {
         Arrays.fill(chains, NONE);
         for (SortedIndex sortedIndex : sortedIndexes) {
             sortedIndex.clear();
+        }
+        for (int unused = currentChunk + 1; unused < chunks.length; unused++) {
+            spareChunks.add(chunks[unused]);
         }
         chunks =
                 Arrays.stream(chunks, 0, currentChunk + 1)
@@ -204,7 +211,7 @@ final class MemTable {
         boolean kept = currentChunk < chunks.length && size <= CHUNK_BYTES;
         if (!kept) {
             byte[][] more = Arrays.copyOf(chunks, Math.max(chunks.length, currentChunk + 1));
-            more[currentChunk] = new byte[Math.max(size, CHUNK_BYTES)];
+            more[currentChunk] = size > CHUNK_BYTES ? new byte[size] : spareChunks.take();
             chunks = more;
         }
     }
