@@ -125,7 +125,7 @@ public final class Applier
     private void load() {
         KeySpaceReset.runIfDue(backend);
         latest.clear();
-        sweeper = new CompactionSweeper(backend, compactionStats);
+        sweeper = new CompactionSweeper(backend, compactionStats, this::renewSnapshots);
         // Set first, so that a reader of the new position also sees its origin.
         cluster = ClusterRows.of(backend);
         counter = KeyCounter.of(backend);
@@ -472,13 +472,18 @@ public final class Applier
     /// Frees the disk space of deleted and compacted data, while all requests are served.
     public void defragment() {
         compactionCompleted().join();
-        // Snapshots pin rows that were removed since. A full disk has no room to flush those.
-        backend.drainToEngine();
-        backend.releaseRemovedRows();
-        refresh();
+        // A full disk has no room to flush the removed rows.
+        renewSnapshots();
         backend.flush();
         refresh();
         backend.compact();
+    }
+
+    /// Replaces the latest snapshots, because they pin the rows that a sweep has removed since.
+    private void renewSnapshots() {
+        backend.drainToEngine();
+        backend.releaseRemovedRows();
+        refresh();
     }
 
     @Override

@@ -77,6 +77,10 @@ public interface Backend extends Reader, AutoCloseable {
     /// calls. Fails with NO_SPACE if the disk has no room for the rewritten tables.
     void compact();
 
+    /// Frees the space of rows that were just deleted from `table`, if that is worth a rewrite and
+    /// the disk has room for one. May take seconds, and fails if the backend is closed meanwhile.
+    default void reclaim(Table table, long deletedBytes) {}
+
     /// Waits until all snapshots and cursors are closed, makes everything durable and closes the
     /// engine.
     @Override

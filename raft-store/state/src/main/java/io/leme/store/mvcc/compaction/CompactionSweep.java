@@ -36,6 +36,8 @@ final class CompactionSweep {
     /// Row name of the progress of the second phase: the first event that was not scanned.
     private static final Bytes REMOVE_PROGRESS = Bytes.utf8("sweep");
 
+    private static final int VALUES_PER_SAMPLE = 31;
+
     private final Backend backend;
     private final int maxRows;
     private final int batchRows;
@@ -46,6 +48,9 @@ final class CompactionSweep {
 
     /// Where the next step looks for releases, so that it does not pass the removed ones again.
     private Bytes nextRelease = ValueTable.FIRST_RELEASE;
+
+    private long removedValues;
+    private long sampledBytes;
 
     /// @param maxRows the maximum number of events that one step scans
     /// @param executor runs the parts of a step
@@ -97,14 +102,32 @@ final class CompactionSweep {
                 backend.cursor(Table.META, nextRelease, ValueTable.endOfReleases(target))) {
             for (; removed < batchRows && releases.next(); removed++) {
                 nextRelease = releases.key();
-                batch.delete(Table.VALUES, ValueTable.releasedBy(nextRelease));
+                Bytes key = ValueTable.releasedBy(nextRelease);
+                if (++removedValues % VALUES_PER_SAMPLE == 0) {
+                    sample(key);
+                }
+                batch.delete(Table.VALUES, key);
                 batch.delete(Table.META, nextRelease);
             }
         }
         if (removed > 0) {
             backend.writeInBackground(batch);
         }
+
         return removed > 0;
+    }
+
+    /// Uses a cursor, because that does not fill the cache.
+    private void sample(Bytes key) {
+        try (Cursor value = backend.cursor(Table.VALUES, key, key.successor())) {
+            sampledBytes += value.next() ? value.value().remaining() : 0;
+        }
+    }
+
+    /// Estimates the size of the large values that it has removed, which their releases do not
+    /// tell.
+    long removedValueBytes() {
+        return sampledBytes * VALUES_PER_SAMPLE;
     }
 
     /// The version that an event superseded. An event that created its key superseded none.

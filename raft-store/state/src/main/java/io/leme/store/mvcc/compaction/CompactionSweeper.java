@@ -4,6 +4,7 @@ import io.leme.store.base.StoreBudget;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.storage.Backend;
+import io.leme.store.storage.Table;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +38,7 @@ public final class CompactionSweeper implements AutoCloseable {
 
     private final Backend backend;
     private final CompactionStats stats;
+    private final Runnable renewSnapshots;
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
@@ -49,7 +51,11 @@ public final class CompactionSweeper implements AutoCloseable {
     private volatile @Nullable Throwable failure;
 
     /// Starts at once, to finish a sweep that was interrupted by the last stop.
-    public CompactionSweeper(Backend backend, CompactionStats stats) {
+    ///
+    /// @param renewSnapshots replaces the snapshots that would pin removed rows while nothing is
+    ///   written
+    public CompactionSweeper(Backend backend, CompactionStats stats, Runnable renewSnapshots) {
+        this.renewSnapshots = renewSnapshots;
         this.stats = stats;
         this.backend = backend;
         thread = Thread.ofPlatform().daemon().name("sweep").unstarted(this::run);
@@ -107,12 +113,33 @@ public final class CompactionSweeper implements AutoCloseable {
     /// Returns false if the sweeper was closed before the end of the sweep.
     private boolean sweepAll(Executor workers) {
         stats.started();
-        var sweep = new CompactionSweep(backend.drainToEngine(), ROWS_PER_STEP, stats, workers);
+        Backend engine = backend.drainToEngine();
+        var sweep = new CompactionSweep(engine, ROWS_PER_STEP, stats, workers);
         boolean more = sweep.step();
         while (more && pause()) {
             more = sweep.step();
         }
-        return !more;
+        long bytes = sweep.removedValueBytes();
+        return !more && (bytes == 0 || reclaim(engine, bytes));
+    }
+
+    /// Frees the space of large values on another thread, because only closing the engine ends
+    /// that.
+    ///
+    /// @return false if the sweeper was closed before the end
+    private boolean reclaim(Backend engine, long bytes) {
+        renewSnapshots.run();
+        var rewrite =
+                CompletableFuture.runAsync(
+                        () -> engine.reclaim(Table.VALUES, bytes),
+                        Thread.ofPlatform().daemon().name("sweep-reclaim")::start);
+        while (!rewrite.isDone()) {
+            if (!pause()) {
+                return false;
+            }
+        }
+        rewrite.join();
+        return true;
     }
 
     /// Waits for a requested sweep and returns the future to complete at its end; null when

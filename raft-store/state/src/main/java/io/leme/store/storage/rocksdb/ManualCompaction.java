@@ -15,11 +15,17 @@ import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Rewrites all tables without their deleted rows, also on a disk that is nearly full.
+/// Rewrites tables without their deleted rows, also on a disk that is nearly full.
 ///
 /// Threads: any; one rewrite runs at a time.
 final class ManualCompaction implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ManualCompaction.class);
+
+    /// A smaller table is not worth a flush. A larger one has levels, whose automatic compactions
+    /// rewrite only its parts with many deletions.
+    private static final long MIN_RECLAIMED_TABLE_BYTES = 16L << 20;
+
+    private static final long MAX_RECLAIMED_TABLE_BYTES = 1L << 30;
 
     private final RocksDB database;
     private final ColumnFamilies families;
@@ -33,6 +39,10 @@ final class ManualCompaction implements AutoCloseable {
                     .setExclusiveManualCompaction(false)
                     .setBottommostLevelCompaction(
                             CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+
+    /// Rewrites only those files of the bottommost level that newer ones overlap.
+    private final CompactRangeOptions merging =
+            new CompactRangeOptions().setExclusiveManualCompaction(false);
 
     ManualCompaction(
             RocksDB database, ColumnFamilies families, Path directory, CompactionGuard guard) {
@@ -53,6 +63,33 @@ final class ManualCompaction implements AutoCloseable {
         guard.resume();
         for (ColumnFamilyHandle family : families.all()) {
             database.compactRange(family, null, null, options);
+        }
+    }
+
+    /// Merges the deletions of a table into its files, if they free a quarter of its values.
+    /// RocksDB would wait for further writes, and then take its time from them.
+    synchronized void reclaim(Table table, long deletedBytes) throws RocksDBException {
+        ColumnFamilyHandle family = families.toRead(table);
+        long bytes = database.getLongProperty(family, "rocksdb.live-sst-files-size");
+        if (bytes < MIN_RECLAIMED_TABLE_BYTES
+                || bytes > MAX_RECLAIMED_TABLE_BYTES
+                || !CompactionGuard.hasRoomForAnyCompaction(directory)) {
+            return;
+        }
+        long valueBytes =
+                Long.parseLong(
+                        database.getMapProperty(family, "rocksdb.aggregated-table-properties")
+                                .getOrDefault("raw_value_size", "0"));
+        if (4 * deletedBytes < valueBytes) {
+            return;
+        }
+        try {
+            database.compactRange(family, null, null, merging);
+        } catch (RocksDBException e) {
+            // The guard aborts it when the disk fills up.
+            if (!RocksBackend.isIncomplete(e)) {
+                throw e;
+            }
         }
     }
 
@@ -116,6 +153,7 @@ final class ManualCompaction implements AutoCloseable {
     /// Makes a running rewrite fail, and all later ones.
     void cancel() {
         cancelled = true;
+        merging.setCanceled(true);
         options.setCanceled(true);
     }
 
@@ -125,6 +163,7 @@ final class ManualCompaction implements AutoCloseable {
 
     @Override
     public void close() {
+        merging.close();
         options.close();
     }
 }

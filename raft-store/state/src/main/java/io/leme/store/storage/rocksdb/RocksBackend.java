@@ -214,7 +214,8 @@ public final class RocksBackend implements Backend {
         }
     }
 
-    /// RocksDB's status for a read that would have to access the disk or pass its skip limit.
+    /// RocksDB's status for an aborted compaction, and for a read that would have to access the
+    /// disk or pass its skip limit.
     static boolean isIncomplete(RocksDBException e) {
         return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete;
     }
@@ -354,6 +355,18 @@ public final class RocksBackend implements Backend {
         try {
             compaction.run();
             latencies.compact().accept(ticker.nanos() - startNanos);
+        } catch (RocksDBException e) {
+            throw failures.report("cannot compact", e);
+        } finally {
+            closeGuard.leave();
+        }
+    }
+
+    @Override
+    public void reclaim(Table table, long deletedBytes) {
+        closeGuard.enter();
+        try {
+            compaction.reclaim(table, deletedBytes);
         } catch (RocksDBException e) {
             throw failures.report("cannot compact", e);
         } finally {

@@ -3,16 +3,24 @@ package io.leme.store.mvcc.compaction;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.Compact;
+import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.HeapBackend;
+import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.store.storage.space.FreeSpace;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,10 +55,31 @@ final class CompactionSweeperTest {
     }
 
     @Test
+    void compactedLargeValuesLeaveTheDiskWithoutFurtherWrites() {
+        assumeThat(FreeSpace.of(root).freeBytes()).as("free disk space").isGreaterThan(5L << 30);
+        try (var state = new StateUnderTest(root, RocksBackend::open)) {
+            state.apply(new RaiseFormat(StateFormat.SEPARATE_VALUES, List.of()));
+            var random = new Random(1);
+            byte[] value = new byte[300_000];
+            for (int i = 0; i < 100; i++) {
+                random.nextBytes(value);
+                state.apply(StateUnderTest.put("a", Base64.getEncoder().encodeToString(value)));
+            }
+            state.applier().flush();
+            assertThat(state.applier().diskBytes()).isGreaterThan(30_000_000);
+
+            state.apply(new Compact(101));
+
+            assertThat(state.applier().compactionCompleted()).succeedsWithin(PATIENCE);
+            eventually(() -> state.applier().diskBytes() < 3_000_000);
+        }
+    }
+
+    @Test
     void aSweepThatFailsIsNotSilent() {
         Backend backend = HeapBackend.open(root);
         backend.close();
-        try (var sweeper = new CompactionSweeper(backend, new CompactionStats())) {
+        try (var sweeper = new CompactionSweeper(backend, new CompactionStats(), () -> {})) {
             eventually(() -> {
                 try {
                     sweeper.requireHealthy();
