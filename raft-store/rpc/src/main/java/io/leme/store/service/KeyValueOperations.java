@@ -99,12 +99,17 @@ public final class KeyValueOperations {
         if (range.range().isSingle()) {
             return ReadLane.LOOKUPS;
         }
-        boolean endsEarly =
-                range.limit() > 0
-                        && range.limit() <= SHORT_PAGE
-                        && range.target() == Range.SortTarget.KEY
-                        && range.bounds().equals(Range.RevisionBounds.NONE);
-        return endsEarly || isNarrow.test(range.range()) ? ReadLane.RANGES : ReadLane.SCANS;
+        if (range.target() == Range.SortTarget.VALUE) {
+            return ReadLane.SORTS;
+        }
+        boolean fewKeys = range.limit() > 0 && range.limit() <= SHORT_PAGE;
+        boolean byKey = range.target() == Range.SortTarget.KEY;
+        boolean endsEarly = fewKeys && byKey && range.bounds().equals(Range.RevisionBounds.NONE);
+        if (endsEarly || isNarrow.test(range.range())) {
+            return ReadLane.RANGES;
+        }
+        boolean sorts = !byKey || range.order() == Range.SortOrder.DESCEND;
+        return sorts && !fewKeys ? ReadLane.SORTS : ReadLane.SCANS;
     }
 
     /// Reads linearizably with a function of the caller, which checks the permissions itself.

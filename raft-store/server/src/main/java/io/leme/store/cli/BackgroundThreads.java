@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets requests take the processor from the optimizing compiler, the sweep, long reads, and
-/// RocksDB's flushes and compactions, which run for hundreds of milliseconds. Only on Linux.
+/// Lets requests take the processor from the optimizing compiler, the sweep, the scrubber, long
+/// reads, and RocksDB's flushes and compactions, which run for hundreds of milliseconds. Only on
+/// Linux.
 ///
 /// These threads get a nice value, which leaves them a share of a busy machine, and a long time
 /// slice: from Linux 6.12 on, a thread that wakes preempts one whose slice is longer than its own.
@@ -43,9 +44,11 @@ public final class BackgroundThreads {
                     "C2 CompilerThre",
                     "rocksdb:high",
                     "rocksdb:low",
+                    "scrubber",
                     "sweep",
                     "sweep-worker",
                     "scans",
+                    "sorts",
                     "transactions");
 
     /// A third of the weight of other threads. With less, a busy member stays unoptimized for

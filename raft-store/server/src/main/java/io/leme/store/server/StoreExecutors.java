@@ -72,6 +72,8 @@ public final class StoreExecutors implements AutoCloseable {
                         // A paused transaction may hold a tenth of the heap.
                         case TRANSACTIONS ->
                                 new FairExecutor.Limits(running, 1, MOST_WAITING_READS);
+                        // A paused sort holds as much as a running one.
+                        case SORTS -> new FairExecutor.Limits(running - 1, 1, MOST_WAITING_READS);
                         case LARGE_RESULTS -> new FairExecutor.Limits(1, 0, MOST_WAITING_READS);
                     };
             lanes.put(
