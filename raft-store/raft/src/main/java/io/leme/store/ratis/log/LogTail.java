@@ -34,6 +34,7 @@ public final class LogTail {
 
     private final Path directory;
     private Place next = new Place(-1, -1, 0);
+    private Optional<Segment> lastSegment = Optional.empty();
 
     /// Holds the entries of the last read. It is direct and reused, so that neither the JDK's file
     /// I/O nor the garbage collector copies them.
@@ -78,7 +79,9 @@ public final class LogTail {
         long room = maxBytes;
         for (int misses = 0; misses < ATTEMPTS && room > 0 && index <= last; ) {
             long before = index;
-            Optional<Segment> segment = segmentOf(index);
+            Optional<Segment> segment =
+                    misses == 0 && isInLastSegment(index) ? lastSegment : segmentOf(index);
+            lastSegment = segment;
             if (segment.isPresent()) {
                 room = visit(segment.get(), index, last, room, visitor);
                 index = Math.max(index, next.index);
@@ -113,6 +116,14 @@ public final class LogTail {
             LOG.debug("{} has no entry {}: {}", segment.file(), next.index, ended.toString());
         }
         return left;
+    }
+
+    /// Saves a listing of the directory, whose cost grows with the log. Only a closed segment keeps
+    /// its name.
+    private boolean isInLastSegment(long index) {
+        return lastSegment
+                .filter(known -> known.first() <= index && index <= known.last().orElse(-1))
+                .isPresent();
     }
 
     private Optional<Segment> segmentOf(long index) throws IOException {

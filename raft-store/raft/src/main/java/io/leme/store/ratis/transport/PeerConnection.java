@@ -7,6 +7,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.http2.DefaultHttp2Connection;
 import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
 import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
@@ -36,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 final class PeerConnection extends Http2EventAdapter {
     /// The bytes that a stream may send ahead of its listener.
     private static final int WINDOW_BYTES = 8 << 20;
+
+    /// With Netty's 64 KiB, a large entry would take a system call for every two frames.
+    private static final WriteBufferWaterMark WRITE_BUFFER =
+            new WriteBufferWaterMark(128 << 10, 256 << 10);
 
     private static final int MAX_STREAMS = 256;
 
@@ -76,6 +81,7 @@ final class PeerConnection extends Http2EventAdapter {
             @Nullable PeerLimits limits) {
         this.loop = loop;
         this.service = service;
+        channel.config().setWriteBufferWaterMark(WRITE_BUFFER);
         state = newState(service != null);
         streams = state.newKey();
         http2 =
