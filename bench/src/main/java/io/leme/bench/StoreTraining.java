@@ -84,7 +84,8 @@ record StoreTraining(LoadCommands options) {
         run(Loads.put(connections, options.keyGenerator()), options.pace(), PUTS);
     }
 
-    /// Code that is optimized without these would be discarded when the first heavy client comes.
+    /// Runs long ranges and large puts, because code that is compiled without them would be
+    /// deoptimized at the first such request.
     private static void heavyJobs(Connections connections) throws InterruptedException {
         var many = new KeyGenerator("/many/", 5_000, 500);
         var pace = new Pace.ClosedLoop(READS_IN_FLIGHT);

@@ -36,7 +36,7 @@ public enum Neighbour {
     /// Reads the oldest of 10,000 keys, as locks and elections do.
     OLDEST(32),
 
-    /// Does the same in a transaction that writes, as etcd's mutex does.
+    /// Puts a key and reads the oldest of 10,000 keys in one transaction, like etcd's mutex.
     LOCKS(32),
 
     /// Reads 10,000 keys without their values.

@@ -24,7 +24,7 @@ record RunResult(long operations, Measurement measurement, Map<Figure, Double> f
         return new RunResult(operations, measurement, more);
     }
 
-    /// Adds the first failure of other requests, if they have one.
+    /// Returns this result with the first failure of `others`, if there was any.
     RunResult withFailureOf(Measurement others) {
         Measurement both = others.firstFailure().map(measurement::withFailure).orElse(measurement);
         return new RunResult(operations, both, figures);

@@ -37,7 +37,8 @@ public final class GrowthRun {
 
     /// A program under test.
     ///
-    /// @param single whether it has a fixed address, so that the sizes must follow each other
+    /// @param single whether the program has a fixed address, so that only one server runs at a
+    ///   time
     public record Contender<C>(String name, boolean single, Startup<C> startup) {}
 
     public GrowthRun(Phases phases, int minRounds, Consumer<String> progress) {

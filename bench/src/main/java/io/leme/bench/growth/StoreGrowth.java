@@ -146,7 +146,7 @@ public final class StoreGrowth {
                 });
     }
 
-    /// Its prefix lies among the written keys, and contains none.
+    /// Returns a watch of a prefix that sorts among the written keys but matches none of them.
     private static WatchCreateRequest.Builder otherWatch(int number) {
         String prefix = FEW_KEYS.key(number).toStringUtf8() + "/" + number + "/";
         return WatchLoad.ofPrefix(new KeyGenerator(prefix, 1, 0));
@@ -171,7 +171,8 @@ public final class StoreGrowth {
                 });
     }
 
-    /// The size is that of the overwritten values, which no watcher has asked for.
+    /// Times puts that overwrite values of `size` bytes, while a watcher of other keys asks for
+    /// previous values.
     private TimedOperation prevKv(int size) throws InterruptedException {
         var events = new EventCount();
         closer.add(
@@ -180,7 +181,7 @@ public final class StoreGrowth {
         Load large = Loads.put(connections, KeyGenerator.ofObjects(PREFIX, FEW_KEYS.count(), size));
         return () -> {
             send(large, FEW_KEYS.count());
-            // The first write after many concurrent ones waits for their callers to come again.
+            // This put is not timed, because group commit delays the first write after a burst.
             Loads.putAll(connections, new KeyGenerator("other/", 1, 0));
             long nanos = time(() -> Loads.putAll(connections, FEW_KEYS));
             var first = kv().range(Loads.all(FEW_KEYS).setLimit(1).build()).getKvsList();
@@ -196,7 +197,8 @@ public final class StoreGrowth {
     private TimedOperation deletedKeys(int size) throws InterruptedException {
         KeyGenerator keys = fill(size + 1, 20);
         delete(keys, 0, size / 2);
-        // The put comes between, because a compaction keeps the deletions of its own revision.
+        // The put advances the revision, because a compaction keeps the deletions of its own
+        // revision.
         Loads.putAll(connections, new KeyGenerator("other/", 1, 0));
         var compaction = CompactionRequest.newBuilder().setRevision(revision()).setPhysical(true);
         var _ = kv().compact(compaction.build());

@@ -25,7 +25,7 @@ public final class StageTable {
         return "%s%n%s".formatted(results.machine(), TextTable.layOut(rows));
     }
 
-    /// The figures of the baseline, and how those of the results differ from them.
+    /// Formats each stage's time and allocation in `baseline`, and their change in `results`.
     public static String ofChanges(StageResults baseline, StageResults results) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("stage", "baseline, us", "change", "baseline, B", "change"));

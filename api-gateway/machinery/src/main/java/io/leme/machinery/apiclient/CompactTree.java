@@ -36,8 +36,8 @@ public final class CompactTree {
     /// Makes compact copies in which equal parts are one instance. That suits schemas, which repeat
     /// much. It remembers all parts, and is for one thread.
     public static final class Interner {
-        /// The key of a text is its value. That of any other part has the instances of its members,
-        /// so no hash code visits a subtree.
+        /// A string is keyed by its value. An array or object is keyed by the identities of its
+        /// interned members, so that hashing never traverses a subtree.
         private final Map<Object, Interned> parts = new HashMap<>();
 
         /// A part that is compared by its identity.

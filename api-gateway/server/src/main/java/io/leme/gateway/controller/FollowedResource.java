@@ -12,9 +12,9 @@ import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 
-/// A resource as a controller holds it from one catalog to the next. It passes the verbs of
-/// controllers to the latest instance, because an earlier one would keep the schemas of a changed
-/// definition in memory. Its own definition stays the first.
+/// A controller's handle to a resource, which stays valid when the catalog changes. Delegates to
+/// the latest instance, because an earlier instance would keep outdated schemas in memory.
+/// [#definition] always returns the definition of the first instance.
 ///
 /// Threads: any.
 public final class FollowedResource implements Resource {

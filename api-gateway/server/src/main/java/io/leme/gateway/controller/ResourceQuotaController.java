@@ -58,7 +58,7 @@ public final class ResourceQuotaController implements AutoCloseable {
     private final Map<String, Long> lastDurationNanos = new ConcurrentHashMap<>();
     private ResourceCatalog latest = new ResourceCatalog(List.of());
 
-    /// The followers are those of this catalog.
+    /// The catalog for which the followers were last updated.
     private ResourceCatalog followed = latest;
 
     private @Nullable ResourceReflector quotas;

@@ -2,9 +2,10 @@ package io.leme.store.base;
 
 /// A number of bytes that clients reserve before they take memory.
 ///
-/// A client gets a further reservation only while it leaves half as much free as it holds. For
-/// small reservations the limit is a quarter higher, so large ones never keep them out. A
-/// reservation that is alone may have any size, because its owner limits that.
+/// A reservation succeeds if the bytes left free are at least half of the client's other
+/// reservations, so that one client cannot fill the pool. For small reservations the limit is a
+/// quarter higher, so that they fit when large ones have reached the limit. The pool's only
+/// reservation may exceed the limit, so the caller has to bound its size.
 ///
 /// Threads: any.
 public final class BytePool {

@@ -20,20 +20,20 @@ import org.jspecify.annotations.Nullable;
 public final class FairExecutor implements AutoCloseable {
     static final long SLICE_NANOS = 2_000_000;
 
-    /// The clock is read at one of so many checkpoints.
+    /// A task reads the clock once per this many checkpoints.
     static final int CHECKPOINTS_PER_CHECK = 64;
 
     private final Limits limits;
     private final Ticker ticker;
     private final ExecutorService threads;
 
-    // Guarded by `this`. The queue is empty unless the most tasks are running.
+    // Guarded by `this`. Tasks are queued only while `running` is at its limit.
     private final FairQueue<Task> queue;
     private int running;
     private int paused;
     private boolean closed;
 
-    /// The most tasks in each state.
+    /// The maximum number of tasks in each state.
     public record Limits(int running, int paused, int queued) {}
 
     /// @param created is called with each new thread
@@ -158,7 +158,7 @@ public final class FairExecutor implements AutoCloseable {
         boolean started;
         int checkpoints;
 
-        /// When its present slice or wait began.
+        /// The time at which the task's current time slice or wait began.
         long sinceNanos = ticker.nanos();
 
         Task(Requester requester, Runnable work) {

@@ -20,7 +20,7 @@ public final class FairQueue<T> {
 
     /// The whole queue, an identity or a flow. An empty node stays until it has paid its debt.
     private static final class Node<T> {
-        /// In the order of their turns.
+        /// The children are in round-robin order.
         final LinkedHashMap<Object, Node<T>> children = new LinkedHashMap<>(2);
 
         final ArrayDeque<T> items = new ArrayDeque<>(0);
@@ -42,8 +42,8 @@ public final class FairQueue<T> {
         return root.size;
     }
 
-    /// A flow may hold twice as many items as there is room left, and an identity eight times as
-    /// many, so that neither takes all room.
+    /// Whether `flow` may add an item. A flow is limited to twice the free capacity, and an
+    /// identity to eight times the free capacity, so that neither fills the queue.
     public boolean hasRoom(Flow flow) {
         long free = (long) capacity - root.size;
         Node<T> identity = root.children.get(flow.identity());

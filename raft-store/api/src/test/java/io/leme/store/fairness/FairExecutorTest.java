@@ -45,7 +45,7 @@ class FairExecutorTest {
     }
 
     @Test
-    void noScanStartsWhileTheMostArePaused() {
+    void noScanStartsAtTheLimitOfPausedTasks() {
         run(scan(alice, "a", 3), scan(bob, "b", 3), scan(new TestCall("c", 1), "c", 1));
 
         assertThat(slices).hasToString("abbbcaa");

@@ -38,7 +38,7 @@ final class PagedRevisionsTest {
     }
 
     @Test
-    void aSourceWithoutThePagesHasCompacted() {
+    void aSourceThatCannotServeThePagesIsReportedAsCompacted() {
         Status compacted = Status.OUT_OF_RANGE.withDescription(StoreError.COMPACTED.text());
         for (Status status : List.of(Status.UNIMPLEMENTED, compacted)) {
             var pages =

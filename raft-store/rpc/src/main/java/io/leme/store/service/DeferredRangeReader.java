@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 /// Proposes a transaction, and then reads the ranges that apply has left to the member that
 /// answers.
 ///
-/// @param lane queues for the caller of the transaction
-/// @param largeLane reads a result again that exceeds `largeBytes`, because that of a committed
-///   write cannot be refused
+/// @param lane runs the reads, queued as requests of the transaction's caller
+/// @param largeLane repeats, without a limit, a read that exceeds `largeBytes`, because the result
+///   of a committed write cannot be refused
 record DeferredRangeReader(
         Proposer proposer,
         Supplier<HistoryHold> holds,

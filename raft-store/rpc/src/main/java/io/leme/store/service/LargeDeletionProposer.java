@@ -65,8 +65,8 @@ public record LargeDeletionProposer(
         };
     }
 
-    /// Such a command may have been refused for its results, against which the format does not
-    /// help.
+    /// Whether the command may have been refused for the size of its results, in which case raising
+    /// the format does not help.
     private static boolean mayReturnMuch(Command command) {
         return switch (command) {
             case CallerCommand caller -> mayReturnMuch(caller.command());

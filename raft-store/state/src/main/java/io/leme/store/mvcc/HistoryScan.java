@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 final class HistoryScan {
     private static final int MAX_SCANNED_ROWS = 100_000;
 
-    /// A call ends soon where few events are selected, so that its caller can note which keys a
-    /// short run of revisions has, and skip it next time.
+    /// Limits the unselected events of one call, so that the caller can index the keys of a short
+    /// run of revisions and skip that run next time.
     private static final int MAX_SKIPPED_ROWS = 512;
 
     private static final long MAX_COLLECTED_BYTES =
@@ -48,7 +48,7 @@ final class HistoryScan {
     private int skippedRows;
     private long collectedBytes;
 
-    /// Of the current revision.
+    /// The size of the previous values of the current revision.
     private long previousBytes;
 
     HistoryScan(Reader rows, Predicate<Bytes> filter, boolean withPrevious, long compactRevision) {

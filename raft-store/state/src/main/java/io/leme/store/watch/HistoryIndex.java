@@ -5,9 +5,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Remembers which keys have changed in blocks of revisions that were read mostly in vain, so that
-/// later reads skip the blocks without events for them. Reads fill it, so it costs writes nothing.
-/// Above its limit it forgets the oldest blocks.
+/// Records which keys have changed in blocks of revisions where a read has skipped many events, so
+/// that later reads skip the blocks without matching keys. Reads fill the index, so it costs writes
+/// nothing. Above its size limit it evicts the oldest blocks.
 ///
 /// Threads: one [HistoryRead] at a time.
 final class HistoryIndex {

@@ -29,7 +29,7 @@ final class HistoryRead {
     /// A step that has passed over fewer events is not worth a block of the index.
     private static final int MIN_BLOCK_EVENTS = 256;
 
-    /// For more ranges, a block is read sooner than its summary is asked.
+    /// With more ranges than this, reading a block is cheaper than probing its summary.
     private static final int MAX_PROBES = 2048;
 
     /// A unit of work is one match or one probe.
@@ -41,16 +41,16 @@ final class HistoryRead {
     private static final int BYTES_PER_SHARE = 2 << 10;
     private static final int BYTES_OF_MATCH = 8;
 
-    /// More would not fit into the queue of one stream, and would be read again.
+    /// A larger result would not fit into the send queue of a stream, and would be read again.
     private static final long MAX_BYTES =
             Math.min(WatchSendQueue.MOST_BYTES, StoreBudget.ofHeap().watchHubBytes() / 2);
 
-    /// The heap that a key takes beside its bytes, and the same for an event.
+    /// The heap that a key takes in addition to its bytes.
     private static final int KEY_OVERHEAD = 48;
 
     private static final int EVENT_OVERHEAD = 256;
 
-    /// A share still gets so many events of a revision that has used up the memory.
+    /// Each [Share] may take this many more events after a revision has reached the memory limit.
     private static final int FEW_EVENTS = 16;
 
     private final List<HubWatcher> watchers;
@@ -313,14 +313,14 @@ final class HistoryRead {
         }
     }
 
-    /// Collects the messages for all watchers with one request.
+    /// Collects the messages for all watchers whose requests are equal.
     private final class Share {
         private final Request request;
         private final RevisionBatcher batch;
         private long lastRevision;
         private int revisions;
 
-        /// It is positive if the watchers have to end.
+        /// This revision is positive if the watchers have to end as compacted.
         private long compactRevision;
 
         Share(Request request) {

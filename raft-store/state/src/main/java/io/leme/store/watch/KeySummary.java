@@ -90,7 +90,7 @@ final class KeySummary {
         return clusters.stream().anyMatch(cluster -> cluster.overlaps(probe.range));
     }
 
-    /// The approximate heap that it takes, with its place in an index.
+    /// Returns the approximate heap size of this summary, including its entry in an index.
     long bytes() {
         long bytes = 4L * OBJECT_BYTES + (long) Integer.BYTES * sortedHashes.length;
         for (Cluster cluster : clusters) {

@@ -21,7 +21,8 @@ final class QueuedEvents {
         this.all = all;
     }
 
-    /// Returns the count of a new connection, which is full when it holds as much as is left.
+    /// Returns a counter for a new connection. The counter is full when its bytes reach the free
+    /// bytes of the total limit.
     QueuedEvents share() {
         return new QueuedEvents(maxBytes, this);
     }

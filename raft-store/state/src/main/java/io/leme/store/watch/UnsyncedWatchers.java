@@ -9,15 +9,16 @@ import java.util.SequencedSet;
 /// Chooses the unsynced watchers of the next read of history. Connections take turns, and so do the
 /// streams of a connection and the watchers of a stream.
 ///
-/// The others join a turn where that costs it little: if they need nothing older, if they are no
-/// more than its own, and unless they have many events and the turn's watcher has few. So thousands
-/// of clients that reconnect after a restart share a few reads.
+/// Watchers of other connections join a read where they add little cost: they must need no older
+/// revision, and may be [HubWatcher#busy] only if the turn's first watcher is. Each connection adds
+/// at most as many watchers as the connection whose turn it is, or [#FEW_WATCHERS] if that is more.
+/// So thousands of clients that reconnect after a restart share a few reads.
 ///
 /// Belongs to the hub's thread.
 final class UnsyncedWatchers {
     private static final int MAX_WATCHERS_PER_READ = 1 << 16;
 
-    /// So many watchers of each connection may join any turn.
+    /// This many watchers of each other connection may join even the smallest read.
     private static final int FEW_WATCHERS = 16;
 
     private final SequencedSet<WatchConnection> connections = new LinkedHashSet<>();
@@ -45,8 +46,8 @@ final class UnsyncedWatchers {
         WatchConnection connection = connections.removeFirst();
         HubWatchStream stream = connection.catchingUp.getFirst();
         HubWatcher first = stream.unsynced.getFirst();
-        // Starting at the oldest revision gathers all watchers in one pass. Every second turn does
-        // not, so that a steady supply of old watchers cannot hold up the first one.
+        // Starting at the oldest revision gathers all watchers in one pass. Every second turn
+        // starts at the revision of `first`, so that watchers of older revisions cannot starve it.
         stream.gathers = !stream.gathers;
         collect(
                 connection,

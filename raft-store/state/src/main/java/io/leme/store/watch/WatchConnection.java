@@ -22,12 +22,13 @@ final class WatchConnection implements Executor {
 
     long watcherBytes;
 
-    /// The hub's map of connections guards it.
+    /// This count is guarded by the monitor of the hub's map of connections.
     int streams;
 
     private final Executor hub;
 
-    /// The monitor guards it and the count. Each stream has only a few pending tasks.
+    /// This queue and `queuedTasks` are guarded by `this`. Each stream has only a few pending
+    /// tasks.
     private final Queue<Runnable> heldBack = new ArrayDeque<>();
 
     private int queuedTasks;

@@ -57,7 +57,7 @@ public final class WatchHub implements AutoCloseable {
     private final WatcherMemory memory = new WatcherMemory(StoreBudget.ofHeap().watcherBytes());
     private final QueuedEvents queued = new QueuedEvents(StoreBudget.ofHeap().watchQueueBytes());
 
-    /// Its own monitor guards it.
+    /// This map is guarded by its own monitor.
     private final Map<Object, WatchConnection> connections = new HashMap<>();
 
     /// The open streams whose sinks are not [WatchSink#isQuick].
@@ -388,10 +388,10 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    /// Returns the number of its watchers.
+    /// Sends the round's events to the watchers of `group`, and returns the number of watchers.
     ///
-    /// Apply reads large previous values only for keys whose watchers want them, and a new watcher
-    /// may get revisions from just before it came. It takes those from history.
+    /// Apply reads large previous values only for keys whose watchers want them, so revisions from
+    /// just before a watcher was created may lack them. The watcher then catches up from history.
     private int send(WatcherGroup group) {
         int watchers = 0;
         long first = group.firstRevision();

@@ -16,7 +16,7 @@ class KeySummaryTest {
     private final Random random = new Random(1);
 
     @Test
-    void neverDeniesARangeWithOneOfItsKeys() {
+    void hasNoFalseNegatives() {
         for (int round = 0; round < 400; round++) {
             List<Bytes> keys = Stream.generate(this::key).limit(round % 30).toList();
             var summary = new KeySummary(keys);
@@ -28,7 +28,7 @@ class KeySummaryTest {
     }
 
     @Test
-    void deniesKeysAndPrefixesAmongItsOwnAndRangesBetweenClusters() {
+    void excludesAbsentKeysAndPrefixesWithinAndBetweenClusters() {
         var summary =
                 new KeySummary(
                         IntStream.range(0, 500)

@@ -46,7 +46,7 @@ class WatchSendQueueTest {
     }
 
     @Test
-    void aConnectionLeavesAsMuchAsItHolds() {
+    void aConnectionIsFullWhenItsQueuedBytesReachTheFreeBytes() {
         var greedy = new WatchSendQueue(client, all.share(), _ -> {}, _ -> {});
         var other = new WatchSendQueue(client, all.share(), _ -> {}, _ -> {});
         greedy.add(events(1000));

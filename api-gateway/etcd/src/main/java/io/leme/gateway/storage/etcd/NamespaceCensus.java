@@ -43,8 +43,8 @@ public record NamespaceCensus(Kv kv, String namespace) {
         boolean afterUnused = false;
         for (String prefix : prefixes) {
             boolean unused = seemsUnused.test(prefix);
-            // The range of a span ends with its last prefix, so that must not be inside another
-            // one.
+            // A prefix nested in the previous prefix starts a new span, because a span's range ends
+            // with its last prefix and would miss the rest of the outer prefix.
             if (!unused || !afterUnused || prefix.startsWith(spans.getLast().getLast())) {
                 spans.add(new ArrayList<>());
             }

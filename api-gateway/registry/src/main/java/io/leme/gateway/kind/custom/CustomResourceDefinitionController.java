@@ -48,7 +48,7 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
     private static final RequestContext CONTEXT =
             RequestContext.GATEWAY.by("crd-status-controller");
 
-    /// This gives the most recent state, a bookmark at its end, and then all changes.
+    /// A watch with these options sends the most recent state, a bookmark, and then all changes.
     private static final ListOptions STATE_AND_CHANGES =
             ListOptions.of(LabelSelector.EVERYTHING, "", true);
 

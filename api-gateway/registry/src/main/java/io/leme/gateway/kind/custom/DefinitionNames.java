@@ -29,13 +29,13 @@ public final class DefinitionNames {
     private static final List<String> FIELDS =
             List.of("plural", "singular", "shortNames", "kind", "listKind");
 
-    /// This has the definitions whose stored status has a name. There are several only after a
-    /// race.
+    /// Maps each name to the definitions whose stored status has accepted it. A name has several
+    /// holders only after a race.
     private final Map<Name, Set<String>> holders = new HashMap<>();
 
     private final Map<String, HeldNames> byDefinition = new HashMap<>();
 
-    /// This has the definitions that lack a name that they ask for, by group and name.
+    /// Holds the definitions that wait for a requested name, by group and definition name.
     private final Map<String, Map<String, Waiting>> waiting = new HashMap<>();
 
     private final Set<String> changedGroups = new HashSet<>();
@@ -109,7 +109,7 @@ public final class DefinitionNames {
         for (String group : changedGroups) {
             Map<String, Waiting> ofGroup = waiting.getOrDefault(group, new HashMap<>());
             List<Waiting> inTurn = new ArrayList<>(ofGroup.values());
-            // They go by their versions, so that all gateways decide alike.
+            // Sorting by resource version makes all gateways decide alike.
             inTurn.sort(Comparator.comparingLong(each -> each.stored().resourceVersion()));
             for (Waiting each : inTurn) {
                 String own = each.stored().name().name();

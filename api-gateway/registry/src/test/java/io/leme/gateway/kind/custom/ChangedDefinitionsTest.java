@@ -36,7 +36,7 @@ class ChangedDefinitionsTest extends CustomResourceDefinitionFixture {
     }
 
     @Test
-    void aWaitingDefinitionIsDecidedAgainOnlyWithAnotherResult() {
+    void aWaitingDefinitionIsReportedAgainOnlyIfItsStatusChanges() {
         define();
         define("ships", "a.example", "v1");
         var names = new DefinitionNames();

@@ -14,7 +14,7 @@ import java.util.function.IntConsumer;
 ///
 /// Threads: the cache makes one call at a time. A watch removes itself when it ends, on any thread.
 public final class OpenWatches {
-    /// So many edges of the index take about as much memory as a watch.
+    /// This many edges of the index take about as much memory as a watch.
     private static final int EDGES_PER_WATCH = 16;
 
     private final WatchedType source;

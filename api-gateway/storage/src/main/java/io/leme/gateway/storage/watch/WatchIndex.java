@@ -42,7 +42,8 @@ final class WatchIndex {
     /// A property of an object that decides which edge it takes.
     private sealed interface Attribute {}
 
-    /// These are found by the labels of the object, because watches may name any number of keys.
+    /// These attributes are looked up by the object's label keys, because watches may name any
+    /// number of keys.
     private sealed interface OfLabel extends Attribute {}
 
     private record LabelValue(String key) implements OfLabel {}

@@ -154,8 +154,8 @@ final class ChannelFactory implements AutoCloseable {
         return channel;
     }
 
-    /// Ranges and watches each get a thread, because gRPC deals its few threads out in turn, and a
-    /// request would wait while its thread reads a large response.
+    /// Gives ranges and watches an event loop each, because gRPC assigns its few loops round-robin,
+    /// and a request would wait while its loop reads a large response.
     private NettyChannelBuilder builder(Endpoint endpoint, Lane lane) {
         var builder =
                 NettyChannelBuilder.forAddress(

@@ -78,7 +78,7 @@ public final class EntryPacing {
         return this;
     }
 
-    /// Holds large batches to the window too.
+    /// Applies the limit on batches in flight to large batches too.
     public EntryPacing withoutOverlap() {
         overlaps = false;
         return this;
@@ -127,8 +127,8 @@ public final class EntryPacing {
         return false;
     }
 
-    /// Gathers the callers of the next batch if processors are busy, because each entry costs a
-    /// message to many watchers. It needs no lock.
+    /// Makes the next batch wait for more callers if the processors are busy, because each entry
+    /// costs a message to many watchers. The caller needs no lock.
     public void preferFewEntries() {
         if (BatchDelay.strain(load.getAsDouble()) > 0) {
             delay.insist();

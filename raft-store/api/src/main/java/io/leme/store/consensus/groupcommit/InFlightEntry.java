@@ -43,7 +43,8 @@ final class InFlightEntry {
         this.leftNanos = leftNanos;
     }
 
-    /// Starts to time the commands. The result takes the index of each after its execution.
+    /// Starts to time the commands. Apply calls the returned consumer with the index of each
+    /// command that it has executed.
     IntConsumer timer(Ticker ticker) {
         executedNanos = ticker.nanos();
         return index -> {

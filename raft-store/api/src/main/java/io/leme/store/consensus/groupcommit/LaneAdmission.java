@@ -54,7 +54,7 @@ final class LaneAdmission {
         boolean usedInPeriod;
     }
 
-    /// What an admitted command counts for until it is released.
+    /// The cost that is charged for an admitted command until its release.
     record Charge(long cost, boolean heavy) {}
 
     /// @param alarm leads to a call of [#admitDue]
@@ -84,8 +84,8 @@ final class LaneAdmission {
 
     /// Admits or holds a command.
     ///
-    /// @param freeBytes the room for waiting commands; a flow may hold twice as much
-    /// @return false if its flow holds its share already
+    /// @param freeBytes the free space for waiting commands; a flow may queue twice that amount
+    /// @return false if the command is refused, because its flow has used up its share of the queue
     boolean offer(Proposal proposal, long freeBytes) {
         Flow flow = proposal.flow();
         Account account = accountOf(proposal);
@@ -134,7 +134,8 @@ final class LaneAdmission {
     private long cost(Proposal proposal, Account account) {
         long size = (long) proposal.bytes() + COMMAND_COST;
         if (account.applyNanos == UNMEASURED) {
-            // Only one command of unknown cost is taken on trust.
+            // A command on many keys may be slow. Until the flow has a measurement, such a command
+            // costs the whole budget if the flow has another in progress.
             return lane == WriteLane.MANY_KEYS && account.admittedCost > 0
                     ? Math.max(size, budget.bytes())
                     : size;
@@ -164,7 +165,8 @@ final class LaneAdmission {
         }
     }
 
-    /// Learns from a command that is applied. Has to be called before [#release].
+    /// Updates the flow's estimated apply time, and may pause the lane after an expensive command.
+    /// Has to be called before [#release].
     ///
     /// @param flightNanos the time since its entry left
     void applied(Proposal proposal, long flightNanos) {
@@ -179,8 +181,8 @@ final class LaneAdmission {
                     account.applyNanos == UNMEASURED
                             ? proposal.applyNanos
                             : (3 * account.applyNanos + proposal.applyNanos) / 4;
-            // A pause needs both the estimate and the measurement, because either may be an
-            // outlier.
+            // The pause uses the lower of the estimated and the measured cost, because either may
+            // be an outlier.
             cost =
                     Math.clamp(
                             proposal.applyNanos / WriteBudget.NANOS_PER_BYTE, cost, charge.cost());

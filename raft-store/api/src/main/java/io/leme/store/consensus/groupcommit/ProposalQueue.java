@@ -35,7 +35,8 @@ final class ProposalQueue {
     private long heldBytes;
     private long periodStartNanos;
 
-    /// The most expensive lane that holds commands, or the first. It is read without the lock.
+    /// The most expensive lane with held commands, or [WriteLane#CONTROL] if none are held. This
+    /// field is read without the lock.
     private volatile WriteLane holding = WriteLane.CONTROL;
 
     /// @param alarm leads to a call of [#admitDue]
@@ -108,8 +109,8 @@ final class ProposalQueue {
         holding = last;
     }
 
-    /// Whether an envelope of any member has a command of a cheaper lane than one that is held
-    /// here. Needs no lock.
+    /// Whether this member holds commands in a lane above [WriteLane#SMALL], and `envelope`, which
+    /// may be from any member, has a command of a cheaper lane. The caller needs no lock.
     boolean hasLighterCommand(Envelope envelope) {
         WriteLane held = holding;
         return held.compareTo(WriteLane.SMALL) > 0
@@ -126,8 +127,8 @@ final class ProposalQueue {
         entry.proposals.forEach(proposal -> laneOf(proposal).applied(proposal, flightNanos));
     }
 
-    /// Queues the commands of clients again that apply has refused, without any effect, because
-    /// those before them had used up the memory of their entry.
+    /// Requeues the client commands that apply has refused because earlier commands had used up the
+    /// memory of the entry. That is safe, because a refused command has no effect.
     ///
     /// @return their indexes
     BitSet repeatRefused(List<Proposal> applied, List<Result> results) {
@@ -144,7 +145,7 @@ final class ProposalQueue {
         return repeated;
     }
 
-    /// Makes room for held commands, when one that has left is applied or no longer awaited.
+    /// Releases the budget of a command that is applied or no longer awaited.
     void release(Proposal proposal) {
         laneOf(proposal).release(proposal);
     }

@@ -23,8 +23,8 @@ final class WriteBudget {
     private static final Duration LONGEST_SYNC = Duration.ofMillis(50);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
-    /// The most that a pause lasts, in multiples of the command's own time. With idle processors it
-    /// is one.
+    /// The longest pause with busy processors, as a multiple of the command's service time. With
+    /// idle processors the factor is 1.
     private static final double BUSY_PAUSE_FACTOR = 3;
 
     private final Ticker ticker;
@@ -32,8 +32,8 @@ final class WriteBudget {
     private final LongSupplier roundTripNanos;
     private long contendedUntilNanos;
 
-    /// The average time of this member's syncs. The flight of entries would not do, because a flood
-    /// lengthens it, and would raise its own budget.
+    /// The moving average of this member's log sync time. The budget does not use the latency of
+    /// entries, because a flood of writes raises that latency and would raise its own budget.
     private volatile long syncNanos;
 
     /// @param load part of all processors' time that was in use lately

@@ -88,7 +88,7 @@ class BatchDelayTest {
     }
 
     @Test
-    void aDearBatchIsDelayedAlsoAfterWaitsInVain() {
+    void insistingDelaysABatchEvenAfterUnsuccessfulWaits() {
         for (int batch = 0; batch < 20; batch++) {
             stragglers.insist();
             assertThat(waitsOf(1, 1)).isOne();

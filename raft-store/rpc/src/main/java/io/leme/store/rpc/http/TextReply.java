@@ -23,8 +23,9 @@ record TextReply(HttpResponseStatus status, String contentType, String body) imp
         return new TextReply(status, "application/json", body);
     }
 
-    /// Has to be called on the thread that made the reply, because a large body would hold up an
-    /// event loop. That is put outside of the heap, where it may wait for a slow client.
+    /// Has to be called on the thread that made the reply, because encoding a large body would
+    /// block an event loop. A large body goes into direct memory, because it may wait for a slow
+    /// client.
     ByteBuf encode(ByteBufAllocator buffers) {
         byte[] text = body.getBytes(StandardCharsets.UTF_8);
         return text.length <= MAX_HEAP_BYTES

@@ -27,13 +27,14 @@ import java.util.List;
 ///
 /// Belongs to the connection's event loop.
 public final class ResponseScheduler implements StreamByteDistributor {
-    /// A stream writes at most so much before the next one. One that has no more counts as small.
+    /// A stream writes at most this many bytes per turn. A backlog up to this size counts as small.
     static final int PIECE_BYTES = 32 << 10;
 
-    /// A response takes at least as long as so many bytes. A smaller one is not worth dropping.
+    /// Each write counts as at least this many bytes of the connection's turn. A smaller response
+    /// is not worth dropping.
     static final int MIN_COST_BYTES = 1 << 10;
 
-    /// A client keeps up while it reads one in so many of the bytes that are produced for it.
+    /// A client keeps up while it reads at least one byte per this many bytes produced for it.
     private static final int SLOWEST_READER = 16;
 
     private final Http2ConnectionHandler handler;
@@ -44,7 +45,7 @@ public final class ResponseScheduler implements StreamByteDistributor {
     private final Deque<Backlog> large = new ArrayDeque<>();
     private int turnBytes;
 
-    /// Small responses have lately written so much more than large ones.
+    /// The number of bytes by which the queue of small responses is ahead of the other queue.
     private int smallLeadBytes;
 
     /// These bytes were produced since the client last kept up.
@@ -127,7 +128,7 @@ public final class ResponseScheduler implements StreamByteDistributor {
         lagBytes = Math.min(lagBytes + Math.max(0, change), unread.bytes());
         boolean behindOthers = unread.bytes() > backlog.bytes && lagBytes > unread.bytes() / 2;
         if (change > MIN_COST_BYTES && behindOthers && unread.isOverdrawn()) {
-            // The flow controller is in the middle of a change.
+            // The drop is deferred, because the flow controller is updating its state.
             connection.eventLoop().execute(() -> drop(backlog));
         }
     }
@@ -166,7 +167,8 @@ public final class ResponseScheduler implements StreamByteDistributor {
                 return next != null;
             }
             queue.removeFirst();
-            // A response that has grown in the queue of small ones only changes the queue.
+            // A response that has outgrown the small queue moves to the large queue without
+            // writing.
             if (next.canWrite() && (fromLarge || next.bytes <= PIECE_BYTES)) {
                 int bytes = write(next, Math.clamp(left, 0, PIECE_BYTES), writer);
                 left -= bytes;
@@ -198,7 +200,8 @@ public final class ResponseScheduler implements StreamByteDistributor {
         connection.flush();
     }
 
-    /// A stream that only waits for its turn on a connection that moves has not stalled.
+    /// Drops stalled responses if memory is scarce. A stream that only waits for its turn while the
+    /// connection makes progress has not stalled.
     private void checkProgress(boolean scarce) {
         for (Backlog backlog : backlogs()) {
             boolean moves = backlog.movedSinceCheck || (wroteSinceCheck && backlog.canWrite());

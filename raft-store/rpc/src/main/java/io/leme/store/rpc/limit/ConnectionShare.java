@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What the calls of one HTTP/2 connection hold together of the things that services bound. A
-/// connection of HTTP/1.1 needs none, because it has one call at a time.
+/// Limits how much of the services' memory pools and queues the calls of one HTTP/2 connection may
+/// take together. An HTTP/1.1 connection needs no share, because it has one call at a time.
 ///
 /// Threads: any.
 public final class ConnectionShare {
@@ -20,7 +20,7 @@ public final class ConnectionShare {
     public static final Attributes.Key<ConnectionShare> KEY =
             Attributes.Key.create("io.leme.connection-share");
 
-    /// This is no key of gRPC's context, because that does not pass the in-process transport.
+    /// This is a scoped value, because gRPC's context does not cross the in-process transport.
     private static final ScopedValue<ConnectionShare> CURRENT = ScopedValue.newInstance();
 
     private final Executor loop;
@@ -28,7 +28,8 @@ public final class ConnectionShare {
     private final Map<BytePool, BytePool.Share> pools = new ConcurrentHashMap<>();
     private final Map<Work, CallTurns> turns = new ConcurrentHashMap<>();
 
-    /// The kinds of work that have a short queue, and how many places of it a connection may take.
+    /// The kinds of work with a short queue, each with its limit of concurrent calls per
+    /// connection.
     public enum Work {
         SNAPSHOT(1),
         PASSWORD(4),
@@ -53,13 +54,13 @@ public final class ConnectionShare {
                 : pool.newShare();
     }
 
-    /// Tells, later and on any thread, whether the current connection may have no further large
-    /// response built.
+    /// Returns a check of whether the current connection has no memory left for a large response.
+    /// Any thread may run the check later.
     public static BooleanSupplier responsesFull(BooleanSupplier withoutConnection) {
         return CURRENT.isBound() ? CURRENT.get().responsesFull : withoutConnection;
     }
 
-    /// The share for a call that is being started by a client, or by the JSON gateway for one.
+    /// Returns the share of the client's connection, also for a call through the JSON gateway.
     static @Nullable ConnectionShare find(ServerCall<?, ?> call) {
         ConnectionShare own = call.getAttributes().get(KEY);
         return own == null && CURRENT.isBound() ? CURRENT.get() : own;
@@ -70,7 +71,9 @@ public final class ConnectionShare {
         ScopedValue.where(CURRENT, this).run(task);
     }
 
-    /// Starts `call` in its turn, as [CallTurns#add] does.
+    /// Starts `call` once this connection is below its limit of concurrent calls for `work`.
+    ///
+    /// @return an action that withdraws the call, unless the call has started
     public Runnable inTurn(Work work, Supplier<CompletableFuture<?>> call) {
         return turns.computeIfAbsent(work, _ -> new CallTurns(loop, work.turns)).add(call);
     }

@@ -27,7 +27,7 @@ public final class ResponseMemory {
     private final LongPredicate exceeds;
     private final AtomicLong unreadBytes = new AtomicLong();
 
-    /// @param exceeds tells whether all buffers take more than so many bytes
+    /// @param exceeds tests whether all buffers together exceed the given number of bytes
     public ResponseMemory(long limitBytes, LongPredicate exceeds) {
         this.limitBytes = limitBytes;
         this.reserveBytes = limitBytes / 4;
@@ -84,7 +84,7 @@ public final class ResponseMemory {
             }
         }
 
-        /// Whether this connection may have no further large response built.
+        /// Whether this connection has no memory left for another large response.
         public boolean isFull() {
             return isFullFor(reportedBytes);
         }

@@ -33,10 +33,11 @@ final class KeyListCache {
 
     private final long maxBytes;
 
-    /// The list that was used last comes last.
+    /// The lists are ordered from the least to the most recently used.
     private final Map<KeyInterval, KeyList> lists = new LinkedHashMap<>(16, 0.75f, true);
 
-    /// One scan at a time collects its keys, which bounds the memory for unfinished lists.
+    /// Whether a scan is building a list for the cache. Concurrent scans are not cached, which
+    /// bounds the memory of unfinished lists.
     private final AtomicBoolean collecting = new AtomicBoolean();
 
     private long cachedBytes;
@@ -49,7 +50,7 @@ final class KeyListCache {
 
     /// Passes all keys of `range` to `sink` in key order, with empty values.
     ///
-    /// @param scan does the same from the tables
+    /// @param scan reads the keys from the tables on a cache miss
     void read(KeyInterval range, RevisionReader at, Consumer<KeySink> scan, KeySink sink) {
         KeyList known = get(range);
         KeyList list = known == null ? null : updated(known, range, at);

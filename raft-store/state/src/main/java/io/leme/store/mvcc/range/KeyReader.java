@@ -115,7 +115,7 @@ public final class KeyReader {
         return new LatestCursor(live(range), rows);
     }
 
-    /// The same for `from <= key < until`.
+    /// Returns the latest versions of the keys with `from <= key < until`.
     KeyCursor latest(Bytes from, @Nullable Bytes until) {
         return new LatestCursor(rows.cursor(Table.LIVE, from, until), rows);
     }
@@ -143,8 +143,8 @@ public final class KeyReader {
                 : at(range, revision);
     }
 
-    /// The same keys of a snapshot from the last to the first; null if the state lacks the
-    /// lifetimes that this takes.
+    /// Returns the keys of `range` at `revision` in descending order, or null if the state lacks
+    /// the lifetime rows for that revision. The rows must be those of a snapshot.
     @Nullable KeyCursor descending(KeyInterval range, long revision, long current) {
         if (revision == current) {
             Bytes until = range.upperBound().orElse(null);

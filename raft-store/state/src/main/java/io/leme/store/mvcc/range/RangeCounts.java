@@ -51,7 +51,7 @@ final class RangeCounts {
         histograms.headMap(position.compactRevision()).clear();
         histograms.put(position.revision(), histogram);
         if (histograms.size() > MAX_HISTOGRAMS) {
-            // Every second one is dropped, so the distances grow with the age.
+            // Every second histogram is dropped, so older histograms are further apart.
             List<Long> revisions = List.copyOf(histograms.keySet());
             for (int i = 1; i < revisions.size(); i += 2) {
                 histograms.remove(revisions.get(i));
@@ -59,7 +59,7 @@ final class RangeCounts {
         }
     }
 
-    /// May replace the number of another range.
+    /// Caches a count, which may evict the count of another range.
     void put(KeyInterval range, long revision, long keys) {
         if (RecentPages.hasShortBounds(range)) {
             slots.set(slot(range), new Count(range, revision, keys));

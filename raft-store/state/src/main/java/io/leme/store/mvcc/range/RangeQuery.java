@@ -167,7 +167,7 @@ public final class RangeQuery {
         return result(count, true);
     }
 
-    /// Passes keys to `sink`, which leads to `selection`, until that has enough.
+    /// Passes keys to `sink`, which feeds `selection`, until the selection is full.
     private void scan(Selection selection, KeySink sink) {
         try (KeyCursor cursor = keys.at(request.range(), revision(), current, pages)) {
             while (!selection.more && cursor.next()) {

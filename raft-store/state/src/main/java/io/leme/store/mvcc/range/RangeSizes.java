@@ -25,10 +25,10 @@ public final class RangeSizes {
 
     private static final long MAX_HEAP_BYTES = 1 << 20;
 
-    /// A range is measured if it has at most so many keys for each that a request visits.
+    /// A range is measured only if it has at most this many keys per key that the request visits.
     private static final int KEYS_PER_VISITED_KEY = 512;
 
-    /// A request for fewer keys scans them itself.
+    /// A request that visits fewer keys than this is scanned instead of measured.
     private static final int MIN_VISITED_KEYS = 16;
 
     private static final int MAX_MEASURED_KEYS = 1 << 20;
@@ -56,7 +56,8 @@ public final class RangeSizes {
         heapBytes = 0;
     }
 
-    /// At least the memory of [RangeQuery#scanCandidates]; empty if that scan is the cheaper way.
+    /// Returns an upper bound for the memory of [RangeQuery#scanCandidates], or empty if that scan
+    /// is cheaper than measuring the range.
     ///
     /// @param current the revision of `keys`
     public OptionalLong ofCandidates(Range request, KeyReader keys, long current) {
@@ -68,7 +69,7 @@ public final class RangeSizes {
                 : OptionalLong.empty();
     }
 
-    /// At least the memory of the keys in the result.
+    /// Returns an upper bound for the memory of the keys in the result.
     public long ofResult(Range request, KeyReader keys, long current) {
         var query = new RangeQuery(keys, request, current);
         var size = new Size();

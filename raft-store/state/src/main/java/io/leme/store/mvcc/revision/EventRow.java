@@ -58,7 +58,7 @@ public final class EventRow {
         return put(key, version, null).toBytes();
     }
 
-    /// Shares the value.
+    /// Encodes the row of a put without copying the value.
     public static ByteSource put(Bytes key, StoredVersion version, @Nullable Stamp stamp) {
         var row =
                 begin(

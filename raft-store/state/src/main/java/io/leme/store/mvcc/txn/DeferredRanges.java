@@ -32,7 +32,8 @@ final class DeferredRanges {
         this.sizes = sizes;
     }
 
-    /// Defers a range, or reads it if it sees its keys as no revision has them.
+    /// Defers a range, unless operations both before and after it may change its keys. Such a range
+    /// is read at once, because no revision has that intermediate state.
     ///
     /// @param index the place of `range` in `operations`
     Result run(Range range, List<TxnOperation> operations, int index, Mutation mutation) {
@@ -52,7 +53,7 @@ final class DeferredRanges {
         return new Result.DeferredRange(mutation.revisionSoFar(), unmeasured.getLast());
     }
 
-    /// At least what [#measure] would return.
+    /// Returns an upper bound for the result of [#measure].
     long boundBytes() {
         return boundBytes;
     }

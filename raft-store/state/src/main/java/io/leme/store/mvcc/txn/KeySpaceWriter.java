@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Used by the apply thread, with one object for each entry.
 public final class KeySpaceWriter {
-    /// So many keys of a lease are held before it is known that all of them fit into memory.
+    /// At most this many keys of a lease are collected before all are known to fit into memory.
     private static final int FEW_KEYS = 64;
 
     private final IndexedBatch rows;
@@ -84,7 +84,8 @@ public final class KeySpaceWriter {
         this.historyBytes = before.historyBytes();
     }
 
-    /// Lets events of other keys lack their previous values: see [RevisionEvents#lacksPrevious].
+    /// Reads previous values for the events of `wanted` keys only. Other events may lack them: see
+    /// [RevisionEvents#lacksPrevious].
     public void readPreviousValuesOf(Predicate<Bytes> wanted) {
         needsPrevious = wanted;
     }
@@ -328,7 +329,7 @@ public final class KeySpaceWriter {
     /// @param complete whether the last revision ends here
     /// @throws StoreErrorException CORRUPT if the events do not continue the history
     public void replay(List<KeyVersion> events, long firstSub, boolean complete) {
-        // A part of a revision would falsify a later measurement.
+        // Deferred ranges are measured first, because a partial revision would distort their sizes.
         measureDeferred();
         if (!new ContinuityCheck(keys).passes(events, revision + 1, firstSub)) {
             throw new StoreErrorException(StoreError.CORRUPT);

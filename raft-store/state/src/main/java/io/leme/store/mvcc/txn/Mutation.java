@@ -144,7 +144,7 @@ final class Mutation {
         }
     }
 
-    /// Leaves the previous values of other keys out of events if they would have to be read.
+    /// Omits an event's previous value if it would take a read and the key is not `wanted`.
     void readPreviousValuesOf(Predicate<Bytes> wanted) {
         needsPrevious = wanted;
     }

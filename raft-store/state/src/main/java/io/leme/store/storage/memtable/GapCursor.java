@@ -25,7 +25,7 @@ final class GapCursor implements Cursor {
     /// Opened where the first move begins, and again after each search.
     private @Nullable Cursor rows;
 
-    /// Whether `rows` is that of a search, which is good for the current row only.
+    /// Whether a search has opened `rows`. Such a cursor is used for the current row only.
     private boolean searched;
 
     private int searches;

@@ -39,7 +39,7 @@ final class GapCacheTest {
     }
 
     @Test
-    void aSearchThatOutlastsDrainsPassesOnTheLongPartsBetweenTheirPuts() {
+    void putsDuringASearchSplitItsGapAndOnlyLongPartsAreCached() {
         GapCache.View before = cache.newView();
 
         before.learn(
@@ -57,7 +57,7 @@ final class GapCacheTest {
     }
 
     @Test
-    void anOutdatedViewPassesNothingOn() {
+    void laterViewsDoNotGetAGapFoundInAnOutdatedView() {
         GapCache.View before = cache.newView();
         drain(500);
 
@@ -67,7 +67,7 @@ final class GapCacheTest {
     }
 
     @Test
-    void clearingAlsoEndsWhatRunningSearchesPassOn() {
+    void clearingAlsoDiscardsTheGapsOfRunningSearches() {
         GapCache.View before = cache.newView();
         before.learn(ALL, () -> ALL);
 

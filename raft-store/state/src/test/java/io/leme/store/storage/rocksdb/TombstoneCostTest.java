@@ -61,7 +61,7 @@ final class TombstoneCostTest {
     void rowsThatWereDeletedAtOnceAreSkippedInEachLayer(boolean reverse) {
         put(0, ROWS + 2);
         backend.flush();
-        // It keeps a compaction from dropping the tombstones.
+        // The snapshot keeps a compaction from dropping the tombstones.
         try (Snapshot _ = backend.snapshot()) {
             delete(1, ROWS + 1);
             assertCheap(reverse, 2, _ -> {});
