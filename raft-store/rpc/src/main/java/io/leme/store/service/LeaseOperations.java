@@ -11,6 +11,7 @@ import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
+import io.leme.store.fairness.Requester;
 import io.leme.store.lease.LeaseClock;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
@@ -40,6 +41,7 @@ public final class LeaseOperations {
     private final LeaseClock clock;
     private final ReadViewSource views;
     private final Settings settings;
+    private final LeaseLimit limit;
     private final AtomicInteger pendingGrants = new AtomicInteger();
     private final LongAdder refusedGrants = new LongAdder();
 
@@ -51,12 +53,13 @@ public final class LeaseOperations {
     }
 
     /// @param shortestTtlSeconds replaces shorter TTLs
-    /// @param maxLeases no lease is granted while there are as many
+    /// @param maxLeases further leases come from the reserve of [LeaseLimit]
     /// @param deadline of a call to the leader
     /// @param renewalChecks checks the permissions of renewals, which must not wait behind `reads`
     public record Settings(
             long shortestTtlSeconds,
             long maxLeases,
+            Requester.Source requesters,
             Duration deadline,
             RandomGenerator random,
             BoundedExecutor reads,
@@ -90,6 +93,7 @@ public final class LeaseOperations {
         this.clock = clock;
         this.views = views;
         this.settings = settings;
+        limit = new LeaseLimit(settings.maxLeases, settings.requesters);
         leader = new LeaderClient(leadership, peers, settings.deadline);
         renewals = new LeaseRenewalBatcher(leader, readIndex, clock, ticker);
         renewer = renewals::renew;
@@ -120,7 +124,7 @@ public final class LeaseOperations {
             return StoreError.LEASE_TTL_TOO_LARGE.failedFuture();
         }
 
-        if (pendingGrants.incrementAndGet() + clock.size() > settings.maxLeases) {
+        if (!limit.tryAdmit((long) pendingGrants.getAndIncrement() + clock.size())) {
             pendingGrants.decrementAndGet();
             refusedGrants.increment();
             return StoreError.TOO_MANY_LEASES.failedFuture();

@@ -13,6 +13,7 @@ import io.leme.store.base.Usage;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreError;
+import io.leme.store.fairness.Requester;
 import io.leme.store.lease.LeaseClock;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,6 +56,7 @@ class LeaseOperationsTest {
                         new LeaseOperations.Settings(
                                 2,
                                 3,
+                                _ -> Requester.MEMBER,
                                 Duration.ofSeconds(7),
                                 new Random(1),
                                 new BoundedExecutor(_ -> {}),

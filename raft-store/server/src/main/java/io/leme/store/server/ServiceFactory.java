@@ -185,6 +185,7 @@ public final class ServiceFactory {
                 new LeaseOperations.Settings(
                         LeaseOperations.Settings.shortestTtlSeconds(electionTimeout),
                         StoreBudget.ofHeap().leaseBytes() / LeaseClock.LEASE_BYTES,
+                        CallOrigin::currentRequester,
                         requestTimeout(),
                         random,
                         new BoundedExecutor(threads.reads),
