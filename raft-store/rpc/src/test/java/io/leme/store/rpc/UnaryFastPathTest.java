@@ -1,6 +1,7 @@
 package io.leme.store.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.util.concurrent.ListenableFuture;
@@ -18,11 +19,12 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.fixtures.Eventually;
 import io.leme.store.rpc.call.AuthInterceptor.DelayedListener;
 import io.leme.store.rpc.call.InboundMemory;
-import io.leme.store.rpc.call.ServiceDefinitions;
+import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http2.DirectMemory;
@@ -72,10 +74,13 @@ class UnaryFastPathTest {
         Metrics metrics = new Metrics();
         CallTraffic traffic =
                 new CallTraffic(metrics, Map.of(PUT, metrics.calls("unary", "KV", "Put")));
+        var requests =
+                RequestBuffer.inPlace(PutRequest.getDefaultInstance(), PutRequest.parser(), 10);
+        var put = KVGrpc.getPutMethod().toBuilder().setRequestMarshaller(requests).build();
         ServerServiceDefinition puts =
-                ServiceDefinitions.of(
-                        service.bindService().getServiceDescriptor(),
-                        List.of(service.bindService().getMethod(PUT)));
+                ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)
+                        .addMethod(put, ServerCalls.asyncUnaryCall(service::put))
+                        .build();
         UnaryMethods methods = new UnaryMethods(List.of(puts), List.of(lateStart), traffic);
         HealthChecks health = new HealthChecks(null, null, null, null, null);
         HttpEndpoints face =
@@ -126,7 +131,7 @@ class UnaryFastPathTest {
 
     @Test
     void soDoesOneInSeveralFrames() {
-        for (int size : List.of(16_370, 16_384, 30_000, 250_000)) {
+        for (int size : List.of(16_370, 16_384, 30_000, 250_000, 1_000_000)) {
             assertThat(client(channel).put(request("answer 10", size)).hasPrevKv()).isTrue();
             assertThat(headers.get().containsKey(ACCEPTED)).as("%d bytes", size).isFalse();
         }
@@ -153,7 +158,7 @@ class UnaryFastPathTest {
         assertThat(client.withCompression("gzip").put(request("answer 10", 0)).hasPrevKv())
                 .isTrue();
         assertThat(headers.get().containsKey(ACCEPTED)).as("compressed").isTrue();
-        assertThat(client.put(request("answer 10", 300_000)).hasPrevKv()).isTrue();
+        assertThat(client.put(request("answer 10", 1 << 20)).hasPrevKv()).isTrue();
         assertThat(headers.get().containsKey(ACCEPTED)).as("large").isTrue();
     }
 
@@ -222,6 +227,38 @@ class UnaryFastPathTest {
         service.awaitEvent("cancelled");
     }
 
+    /// The arrays of requests are reused, and a cancelled put may still wait for the log.
+    @Test
+    void aCancelledRequestKeepsItsBytes() throws InterruptedException {
+        var answer = KVGrpc.newFutureStub(channel).put(request("wait", 3000));
+        service.awaitEvent("waiting");
+        answer.cancel(true);
+        service.awaitEvent("cancelled");
+
+        assertThat(lastKeyAfterAnotherPut()).isEqualTo("wait");
+    }
+
+    @Test
+    void aFailedRequestKeepsItsBytes() {
+        assertThatThrownBy(() -> client(channel).put(request("refuse", 3000)))
+                .hasMessageContaining("too far");
+
+        assertThat(lastKeyAfterAnotherPut()).isEqualTo("refuse");
+    }
+
+    @Test
+    void theArrayOfASuccessfulRequestIsReused() {
+        var _ = client(channel).put(request("answer 1", 3000));
+
+        assertThat(lastKeyAfterAnotherPut()).isEqualTo("answer 2");
+    }
+
+    private String lastKeyAfterAnotherPut() {
+        ByteString key = service.lastKey;
+        var _ = client(channel).put(request("answer 2", 3000));
+        return key.toStringUtf8();
+    }
+
     @Test
     void whatIsCancelledBeforeItBeginsHasNoEffect() throws InterruptedException {
         lateStart.holds = true;
@@ -281,9 +318,11 @@ class UnaryFastPathTest {
     private static final class Obedient extends KVGrpc.KVImplBase {
         private final BlockingQueue<String> events = new LinkedBlockingQueue<>();
         private volatile StreamObserver<PutResponse> waiting;
+        private volatile ByteString lastKey;
 
         @Override
         public void put(PutRequest request, StreamObserver<PutResponse> caller) {
+            lastKey = request.getKey();
             String order = request.getKey().toStringUtf8();
             switch (order) {
                 case "refuse" ->
