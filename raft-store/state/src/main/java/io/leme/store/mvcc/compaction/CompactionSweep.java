@@ -113,7 +113,6 @@ final class CompactionSweep {
         if (removed > 0) {
             backend.writeInBackground(batch);
         }
-
         return removed > 0;
     }
 
