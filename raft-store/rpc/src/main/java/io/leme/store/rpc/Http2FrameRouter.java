@@ -185,9 +185,10 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
             if (!unary.isWaiting(stream)) {
                 return super.onDataRead(context, stream, data, padding, endOfStream);
             }
-            ByteBuf request = joiner.add(context.alloc(), stream, data, endOfStream);
+            // Padding takes a part of the window, so the rest of the request might not fit.
+            ByteBuf request = joiner.add(context.alloc(), stream, data, endOfStream || padding > 0);
             if (request == null) {
-                return padding;
+                return 0;
             }
             try {
                 int bytes = request.readableBytes();

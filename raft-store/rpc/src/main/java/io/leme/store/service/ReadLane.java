@@ -11,7 +11,6 @@ public enum ReadLane {
     RANGES,
     /// Longer ranges, pages of the history, and hashes.
     SCANS,
-
     /// Sorted ranges that hold many keys, or values, until they end.
     SORTS,
     /// Transactions on many keys, whose results are built on the heap.

@@ -22,6 +22,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.fixtures.Eventually;
+import io.leme.store.net.Http2Frames;
 import io.leme.store.rpc.call.AuthInterceptor.DelayedListener;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.RequestBuffer;
@@ -37,8 +38,14 @@ import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +167,44 @@ class UnaryFastPathTest {
         assertThat(headers.get().containsKey(ACCEPTED)).as("compressed").isTrue();
         assertThat(client.put(request("answer 10", 1 << 20)).hasPrevKv()).isTrue();
         assertThat(headers.get().containsKey(ACCEPTED)).as("large").isTrue();
+    }
+
+    /// The request alone would fit into the window.
+    @Test
+    void aClientWhosePaddingHasUsedUpTheWindowMaySendMore() throws Exception {
+        int frameBytes = 16 << 10;
+        int contentBytes = frameBytes - 256;
+        byte[] message = Http2Frames.message(request("answer 10", 1_040_000).toByteArray());
+        Http2Frames frames =
+                new Http2Frames()
+                        .frame(Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0)
+                        .call(1, "/" + PUT);
+        for (int i = 0; i < NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW / frameBytes; i++) {
+            ByteBuffer frame = ByteBuffer.allocate(frameBytes).put((byte) 255);
+            frames.data(
+                    1,
+                    Http2Flags.PADDED,
+                    frame.put(message, i * contentBytes, contentBytes).array());
+        }
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), server.getPort())) {
+            socket.setSoTimeout(120_000);
+            socket.getOutputStream().write(Http2Frames.preface());
+            socket.getOutputStream().write(frames.toArray());
+
+            assertThat(typeOfFirstFrame(socket, 1)).isEqualTo(Http2FrameTypes.WINDOW_UPDATE);
+        }
+    }
+
+    private static byte typeOfFirstFrame(Socket socket, int stream) throws IOException {
+        var input = new DataInputStream(socket.getInputStream());
+        while (true) {
+            int lengthAndType = input.readInt();
+            input.skipNBytes(1);
+            if (input.readInt() == stream) {
+                return (byte) lengthAndType;
+            }
+            input.skipNBytes(lengthAndType >>> Byte.SIZE);
+        }
     }
 
     /// A server throws out who sends pings that follow nothing.

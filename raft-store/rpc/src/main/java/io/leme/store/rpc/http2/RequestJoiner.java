@@ -33,21 +33,21 @@ public final class RequestJoiner {
 
     /// Takes the next frame of a request.
     ///
+    /// @param last whether no further frame may be awaited
     /// @return all its bytes so far, which the caller has to release; null while more are awaited
-    public @Nullable ByteBuf add(
-            ByteBufAllocator buffers, int id, ByteBuf frame, boolean endOfStream) {
+    public @Nullable ByteBuf add(ByteBufAllocator buffers, int id, ByteBuf frame, boolean last) {
         Http2Stream stream = connection.stream(id);
         ByteBuf held = stream.getProperty(key);
         if (held == null) {
             long bytes = announcedBytes(frame);
-            if (endOfStream || bytes <= frame.readableBytes() || bytes > maxBytes) {
+            if (last || bytes <= frame.readableBytes() || bytes > maxBytes) {
                 return frame.retain();
             }
             held = buffers.buffer((int) bytes);
             stream.setProperty(key, held);
         }
         held.writeBytes(frame);
-        return endOfStream || held.readableBytes() >= announcedBytes(held)
+        return last || held.readableBytes() >= announcedBytes(held)
                 ? stream.removeProperty(key)
                 : null;
     }
