@@ -46,7 +46,9 @@ record StoreBenchmarks(CommandLine line) implements BenchCommand {
         }
         try (var data = DataDirectory.create(tempDirectory())) {
             Path root = data.path();
-            var columns = CostRun.measure(sizes, puts, javaOptions(), root, System.err::println);
+            var columns =
+                    CostRun.measure(
+                            sizes, puts, plan.warmUp(), javaOptions(), root, System.err::println);
             System.out.println(machine());
             System.out.print(
                     TextTable.ofColumns(columns.stream().map(StoreBenchmarks::cells).toList()));

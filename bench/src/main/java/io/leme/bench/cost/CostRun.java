@@ -41,6 +41,7 @@ public final class CostRun {
     private static final int KEYS = 100;
     private static final int FIRST_PUTS = 1200;
     private static final int FIRST_VALUE_BYTES = 30_000;
+    private static final int WARM_UP_VALUE_BYTES = 3_000;
     private static final String ALLOCATED = "leme_store_heap_allocated_bytes_total";
     private static final int MAX_TRACED_PUTS = 50;
 
@@ -69,6 +70,7 @@ public final class CostRun {
     public static List<Column> measure(
             List<Integer> valueSizes,
             int puts,
+            Duration warmUp,
             List<String> javaOptions,
             Path directory,
             Consumer<String> progress)
@@ -85,6 +87,8 @@ public final class CostRun {
             var run = new CostRun(cluster, directory, puts);
             run.connect(closer);
             run.fillMemTables(connections.get(0));
+            progress.accept("warming up");
+            run.warmUp(connections, warmUp);
             for (int bytes : valueSizes) {
                 var keys = KeyGenerator.ofObjects("/cost/" + bytes + "/", KEYS, bytes);
                 for (int offset : List.of(0, 1)) {
@@ -103,6 +107,15 @@ public final class CostRun {
         var keys = KeyGenerator.ofObjects("/cost/first/", 1, FIRST_VALUE_BYTES);
         for (int i = 0; i < FIRST_PUTS; i++) {
             var _ = put(member, keys);
+        }
+    }
+
+    /// Without this, the first column would mostly show the compilers and unoptimized code.
+    private void warmUp(Connections members, Duration length) {
+        var keys = KeyGenerator.ofObjects("/cost/warm/", KEYS, WARM_UP_VALUE_BYTES);
+        for (long start = System.nanoTime(); System.nanoTime() - start < length.toNanos(); ) {
+            var _ = put(members.get(sequence), keys);
+            LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 

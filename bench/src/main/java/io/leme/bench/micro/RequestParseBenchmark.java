@@ -1,11 +1,14 @@
 package io.leme.bench.micro;
 
+import io.grpc.MethodDescriptor.Marshaller;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.store.command.Put;
+import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.wire.rpc.PutRequest;
-import java.io.IOException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
@@ -19,23 +22,27 @@ public class RequestParseBenchmark extends Microbenchmark {
     private int valueBytes;
 
     private final RequestChecks checks = new RequestChecks(MAX_TXN_OPS);
-    private byte[] message = {};
+    private final Marshaller<PutRequest> requests =
+            RequestBuffer.inPlace(PutRequest.getDefaultInstance(), PutRequest.parser(), 1);
+    private final ByteBuf message = Unpooled.buffer();
 
     @Setup
     public void encode() {
         var keys = new KeyGenerator("bench/", 1, valueBytes);
-        message =
+        message.writeBytes(
                 PutRequest.newBuilder()
                         .setKey(keys.at(0))
                         .setValue(keys.value(0))
                         .build()
-                        .toByteArray();
+                        .toByteArray());
     }
 
     @Benchmark
-    public Put parse() throws IOException {
-        PutRequest request = PutRequest.parseFrom(message);
+    public Put parse() {
+        var received = new RequestBuffer(message.readerIndex(0));
+        PutRequest request = requests.parse(received);
         checks.check(request);
+        received.recycle();
         return RequestConverter.put(request);
     }
 }

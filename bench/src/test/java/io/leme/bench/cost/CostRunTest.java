@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,13 @@ final class CostRunTest {
     @Test
     void countsAtLeastWhatAQuorumNeeds() throws Exception {
         List<CostRun.Column> columns =
-                CostRun.measure(List.of(3000), 4, ShortLivedJvm.options(), root, _ -> {});
+                CostRun.measure(
+                        List.of(3000),
+                        4,
+                        Duration.ofMillis(50),
+                        ShortLivedJvm.options(),
+                        root,
+                        _ -> {});
 
         assertThat(columns)
                 .extracting(CostRun.Column::heading)

@@ -79,7 +79,7 @@ public final class BenchCommands {
             --puts N = 800  Puts for each size and member.
             --value-sizes LIST = 3000,30000  Sizes of the values in bytes.
             --duration DURATION = 10s  Length of each saturating load; 0s leaves them out.
-            --warm-up DURATION = 30s  Unmeasured load before each of them.
+            --warm-up DURATION = 30s  Unmeasured load on each new cluster.
             """;
 
     private static final String GROWTH =
