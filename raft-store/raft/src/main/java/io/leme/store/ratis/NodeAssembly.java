@@ -284,7 +284,7 @@ final class NodeAssembly {
 
     void start() throws IOException {
         leadership.addListener(channels);
-        service.serve(RatisLog.FORWARD, log::forwarded);
+        service.serveInPlace(RatisLog.FORWARD, log::forwarded);
         service.serve(LargeEntryCheck.KIND, LargeEntryCheck::answer);
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);

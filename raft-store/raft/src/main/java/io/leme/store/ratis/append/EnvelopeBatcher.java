@@ -3,6 +3,7 @@ package io.leme.store.ratis.append;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.groupcommit.EntryPacing;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class EnvelopeBatcher {
     private static final int REPEATEDLY = 3;
 
     private final IntSupplier members;
-    private final Function<byte[], CompletableFuture<Outcome>> log;
+    private final Function<ByteBuffer, CompletableFuture<Outcome>> log;
     private final int maxEntryBytes;
     private final Ticker ticker;
     private final EntryPacing pacing;
@@ -40,10 +41,10 @@ public final class EnvelopeBatcher {
     private int entriesWithWaiting;
 
     private static final class Pending {
-        final byte[] envelope;
+        final ByteBuffer envelope;
         final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
-        Pending(byte[] envelope) {
+        Pending(ByteBuffer envelope) {
             this.envelope = envelope;
         }
     }
@@ -57,7 +58,7 @@ public final class EnvelopeBatcher {
     /// @param pacing makes the pacing, given what it runs when a wait is over
     public EnvelopeBatcher(
             IntSupplier members,
-            Function<byte[], CompletableFuture<Outcome>> log,
+            Function<ByteBuffer, CompletableFuture<Outcome>> log,
             int maxEntryBytes,
             Ticker ticker,
             Function<Runnable, EntryPacing> pacing) {
@@ -69,12 +70,12 @@ public final class EnvelopeBatcher {
     }
 
     /// The outcome of the entry that contains `envelope`.
-    CompletableFuture<Outcome> append(byte[] envelope) {
+    CompletableFuture<Outcome> append(ByteBuffer envelope) {
         Pending pending = new Pending(envelope);
         lock.lock();
         try {
             queue.add(pending);
-            queuedBytes += envelope.length;
+            queuedBytes += envelope.remaining();
         } finally {
             lock.unlock();
         }
@@ -108,9 +109,9 @@ public final class EnvelopeBatcher {
             int bytes = 0;
             Pending head = queue.peek();
             while (head != null
-                    && (batch.isEmpty() || bytes + head.envelope.length <= maxEntryBytes)) {
+                    && (batch.isEmpty() || bytes + head.envelope.remaining() <= maxEntryBytes)) {
                 batch.add(queue.remove());
-                bytes += head.envelope.length;
+                bytes += head.envelope.remaining();
                 head = queue.peek();
             }
             queuedBytes -= bytes;
@@ -154,35 +155,30 @@ public final class EnvelopeBatcher {
 
     /// The most envelopes for which the next entry waits.
     ///
-    /// A member may have sent two large ones only because the first was full. Small ones come
-    /// again, but a follower may answer its callers before the entry completes here, so those that
-    /// wait may be from the same callers. They count as further callers only if that is seen
-    /// repeatedly.
+    /// Usually that is one of each member. More small ones than that show that members forward each
+    /// command alone, so all are expected again. A follower may answer its callers before the entry
+    /// completes here, so waiting envelopes count as further callers only if there repeatedly are
+    /// some.
     private int expectedAfter(Batch batch) {
         int answered = batch.envelopes.size();
-        if (batch.bytes > answered * SMALL_ENVELOPE_BYTES) {
-            return members.getAsInt();
-        }
+        int usual = members.getAsInt();
         entriesWithWaiting = queue.isEmpty() ? 0 : Math.min(entriesWithWaiting + 1, REPEATEDLY);
-        return Math.max(
-                members.getAsInt(),
-                answered + (entriesWithWaiting == REPEATEDLY ? queue.size() : 0));
+        if (answered <= usual || batch.bytes > answered * SMALL_ENVELOPE_BYTES) {
+            return usual;
+        }
+        return answered + (entriesWithWaiting == REPEATEDLY ? queue.size() : 0);
     }
 
-    private static byte[] join(List<Pending> batch) {
+    private static ByteBuffer join(List<Pending> batch) {
         if (batch.size() == 1) {
             return batch.getFirst().envelope;
         }
         int length = 0;
         for (Pending pending : batch) {
-            length += pending.envelope.length;
+            length += pending.envelope.remaining();
         }
-        byte[] entry = new byte[length];
-        int end = 0;
-        for (Pending pending : batch) {
-            System.arraycopy(pending.envelope, 0, entry, end, pending.envelope.length);
-            end += pending.envelope.length;
-        }
-        return entry;
+        ByteBuffer entry = ByteBuffer.allocate(length);
+        batch.forEach(pending -> entry.put(pending.envelope));
+        return entry.flip();
     }
 }

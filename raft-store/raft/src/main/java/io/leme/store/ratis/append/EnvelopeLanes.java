@@ -3,6 +3,7 @@ package io.leme.store.ratis.append;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.groupcommit.EntryPacing;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -34,7 +35,7 @@ public final class EnvelopeLanes {
     /// @param log appends one entry
     public EnvelopeLanes(
             IntSupplier members,
-            Function<byte[], CompletableFuture<Outcome>> log,
+            Function<ByteBuffer, CompletableFuture<Outcome>> log,
             Ticker ticker,
             PacingFactory pacing) {
         this.ticker = ticker;
@@ -61,11 +62,12 @@ public final class EnvelopeLanes {
     }
 
     /// The outcome of the entry that contains `envelope`.
-    CompletableFuture<Outcome> append(byte[] envelope) {
-        if (envelope.length <= SMALL_BYTES) {
+    CompletableFuture<Outcome> append(ByteBuffer envelope) {
+        if (envelope.remaining() <= SMALL_BYTES) {
             contendedUntilNanos = ticker.nanos() + CONTENTION.toNanos();
         }
-        boolean apart = envelope.length >= LARGE_BYTES && contendedUntilNanos - ticker.nanos() > 0;
+        boolean apart =
+                envelope.remaining() >= LARGE_BYTES && contendedUntilNanos - ticker.nanos() > 0;
         return (apart ? large : usual).append(envelope);
     }
 }

@@ -2,6 +2,7 @@ package io.leme.store.ratis.append;
 
 import io.leme.store.consensus.EntryLog.Outcome;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
@@ -24,7 +25,7 @@ public final class LocalAppend {
         this.log = (RaftClientAsynchronousProtocol) division;
     }
 
-    public CompletableFuture<Outcome> append(byte[] bytes) {
+    public CompletableFuture<Outcome> append(ByteBuffer bytes) {
         ProposedEntry entry = new ProposedEntry(bytes);
         RaftClientRequest request =
                 RaftClientRequest.newBuilder()

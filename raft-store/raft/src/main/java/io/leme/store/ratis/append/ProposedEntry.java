@@ -1,5 +1,6 @@
 package io.leme.store.ratis.append;
 
+import java.nio.ByteBuffer;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
@@ -11,7 +12,7 @@ public final class ProposedEntry implements Message {
     private volatile boolean mayBeAppended;
 
     /// @param bytes not copied: must not change any more
-    ProposedEntry(byte[] bytes) {
+    ProposedEntry(ByteBuffer bytes) {
         content = UnsafeByteOperations.unsafeWrap(bytes);
     }
 

@@ -12,6 +12,7 @@ import io.leme.store.ratis.leadership.RatisLeadership;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerReply;
 import io.leme.store.ratis.peer.PeerUnreachableException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -107,10 +108,11 @@ public final class RatisLog implements EntryLog {
 
     /// Appends an entry that another member has forwarded, or refuses it if this member doesn't
     /// lead.
-    public CompletableFuture<byte[]> forwarded(byte[] entry) {
+    public CompletableFuture<byte[]> forwarded(ByteBuffer entry) {
         CompletableFuture<Outcome> outcome =
                 leadership.isLeader()
-                                && entry.length <= RatisSettings.MAX_ENTRY_BYTES - OVERHEAD_BYTES
+                                && entry.remaining()
+                                        <= RatisSettings.MAX_ENTRY_BYTES - OVERHEAD_BYTES
                         ? local.append(entry)
                         : CompletableFuture.completedFuture(new Outcome.NotAppended("not leader"));
         return outcome.thenApply(OutcomeCodec::encode);
@@ -156,7 +158,7 @@ public final class RatisLog implements EntryLog {
 
     private CompletableFuture<Outcome> submitOnce(byte[] entry) {
         if (leadership.isLeader()) {
-            return local.append(entry);
+            return local.append(ByteBuffer.wrap(entry));
         }
         OptionalLong leader = leadership.leader();
         if (leader.isEmpty() || leader.getAsLong() == leadership.self()) {

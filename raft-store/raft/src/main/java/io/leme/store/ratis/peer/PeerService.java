@@ -29,7 +29,7 @@ public final class PeerService {
 
     private final long cluster;
     private final NoticeDemand demand;
-    private final Map<Byte, PeerCalls.Handler> handlers = new ConcurrentHashMap<>();
+    private final Map<Byte, InPlaceHandler> handlers = new ConcurrentHashMap<>();
     private volatile CheckpointSource checkpoints =
             (_, _, _) -> {
                 throw new StreamException(GrpcCode.UNAVAILABLE, "not started");
@@ -44,6 +44,16 @@ public final class PeerService {
     }
 
     public void serve(byte kind, PeerCalls.Handler handler) {
+        serveInPlace(kind, payload -> handler.handle(PeerProtocol.remaining(payload)));
+    }
+
+    /// Gets the payload as a view of the received message, which it may keep.
+    @FunctionalInterface
+    public interface InPlaceHandler {
+        CompletableFuture<byte[]> handle(ByteBuffer payload);
+    }
+
+    public void serveInPlace(byte kind, InPlaceHandler handler) {
         if (handlers.putIfAbsent(kind, handler) != null) {
             throw new IllegalStateException("peer call kind " + kind + " has a handler already");
         }
@@ -119,20 +129,20 @@ public final class PeerService {
         if (request.kind() < RatisPeerCalls.FIRST_KIND && removed.test(caller)) {
             return CompletableFuture.failedFuture(RaftCallFilter.removed());
         }
-        PeerCalls.Handler handler = handlers.get(request.kind());
+        InPlaceHandler handler = handlers.get(request.kind());
         if (handler == null) {
             return CompletableFuture.failedFuture(
                     new StreamException(
                             GrpcCode.UNIMPLEMENTED, "no handler for kind " + request.kind()));
         }
-        return handle(handler, request.payload())
+        return handle(handler, request.body())
                 .handle((payload, failure) ->
                         failure == null
                                 ? PeerReply.success(payload)
                                 : refusal(request.kind(), StoreErrorException.causeOf(failure)));
     }
 
-    private static CompletableFuture<byte[]> handle(PeerCalls.Handler handler, byte[] payload) {
+    private static CompletableFuture<byte[]> handle(InPlaceHandler handler, ByteBuffer payload) {
         try {
             return handler.handle(payload);
         } catch (RuntimeException e) {

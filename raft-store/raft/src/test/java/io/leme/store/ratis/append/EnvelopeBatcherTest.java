@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.groupcommit.EntryPacing;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,6 +141,16 @@ final class EnvelopeBatcherTest {
         assertThat(entries.getLast()).isEqualTo("12345678");
     }
 
+    @Test
+    void membersThatBatchAreNotAwaitedForMoreThanOneEnvelopeEach() {
+        append("a");
+        for (int round = 1; round <= 6; round++) {
+            appendEach("abc");
+            commitLast();
+            assertThat(entries).hasSize(1 + round);
+        }
+    }
+
     private void repeatCallers(int rounds) {
         for (int i = 0; i < rounds; i++) {
             String answered = entries.getLast();
@@ -193,11 +204,11 @@ final class EnvelopeBatcherTest {
     }
 
     private void append(String envelope) {
-        answers.add(joiner.append(envelope.getBytes(StandardCharsets.UTF_8)));
+        answers.add(joiner.append(StandardCharsets.UTF_8.encode(envelope)));
     }
 
-    private CompletableFuture<Outcome> log(byte[] entry) {
-        entries.add(new String(entry, StandardCharsets.UTF_8));
+    private CompletableFuture<Outcome> log(ByteBuffer entry) {
+        entries.add(StandardCharsets.UTF_8.decode(entry).toString());
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         outcomes.add(outcome);
         return outcome;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.groupcommit.EntryPacing;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ class EnvelopeLanesTest {
 
     private void append(int... sizes) {
         for (int bytes : sizes) {
-            var _ = lanes.append(new byte[bytes]);
+            var _ = lanes.append(ByteBuffer.allocate(bytes));
         }
     }
 
@@ -57,9 +58,9 @@ class EnvelopeLanesTest {
         outcomes.remove().complete(new Outcome.Committed());
     }
 
-    private CompletableFuture<Outcome> log(byte[] entry) {
+    private CompletableFuture<Outcome> log(ByteBuffer entry) {
         var outcome = new CompletableFuture<Outcome>();
-        entries.add(entry.length);
+        entries.add(entry.remaining());
         outcomes.add(outcome);
         return outcome;
     }
