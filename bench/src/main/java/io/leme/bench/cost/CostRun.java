@@ -94,8 +94,10 @@ public final class CostRun {
                 for (int offset : List.of(0, 1)) {
                     String heading = bytes + " B, " + (offset == 0 ? "leader" : "follower");
                     progress.accept("measuring " + heading);
-                    Channel member = connections.get((long) leadership.awaitLeader() + offset);
-                    columns.add(new Column(heading, run.count(() -> run.put(member, keys))));
+                    int leader = leadership.awaitLeader();
+                    Channel member = connections.get((long) leader + offset);
+                    columns.add(
+                            new Column(heading, run.count(leader, () -> run.put(member, keys))));
                 }
             }
         }
@@ -138,7 +140,7 @@ public final class CostRun {
         }
     }
 
-    private SequencedMap<String, Double> count(LongSupplier put)
+    private SequencedMap<String, Double> count(int leader, LongSupplier put)
             throws IOException, InterruptedException {
         // A first scrape has code compiled, which is not to count.
         var _ = scrape();
@@ -166,7 +168,7 @@ public final class CostRun {
                         cluster.processIds(),
                         directory.resolve("strace.log"));
 
-        SequencedMap<String, Double> figures = figures(before, after, ofScrape);
+        SequencedMap<String, Double> figures = figures(before, after, ofScrape, leader);
         figures.putFirst("system calls", calls / traced);
         figures.put("p50, ms", slow.millis(50));
         figures.put("p99, ms", slow.millis(99));
@@ -177,7 +179,7 @@ public final class CostRun {
     }
 
     private SequencedMap<String, Double> figures(
-            ClusterCounters before, ClusterCounters after, double[] allocatedByScrape) {
+            ClusterCounters before, ClusterCounters after, double[] allocatedByScrape, int leader) {
         CollectorLog collections = after.collectionsSince(before);
         double seconds = after.processorSeconds() - before.processorSeconds();
         SequencedMap<String, Double> figures = new LinkedHashMap<>();
@@ -194,6 +196,9 @@ public final class CostRun {
                         .summaryStatistics();
         figures.put("allocated, KB", allocated.getSum() / 1e3);
         figures.put("  most on a member, KB", allocated.getMax() / 1e3);
+        figures.put(
+                "  on the leader, KB",
+                Math.max(0, withScrape[leader] - allocatedByScrape[leader]) / 1e3);
         figures.put("promoted, KB", collections.promotedBytes() / 1e3);
         figures.put("to the device, KB", (after.deviceBytes() - before.deviceBytes()) / 1e3);
         figures.put("processor, us", seconds * 1e6);
