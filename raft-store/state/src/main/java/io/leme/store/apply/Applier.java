@@ -125,7 +125,7 @@ public final class Applier
     private void load() {
         KeySpaceReset.runIfDue(backend);
         latest.clear();
-        sweeper = new CompactionSweeper(backend, compactionStats, this::renewSnapshots);
+        sweeper = new CompactionSweeper(backend, compactionStats, backend::renewSnapshots);
         // Set first, so that a reader of the new position also sees its origin.
         cluster = ClusterRows.of(backend);
         counter = KeyCounter.of(backend);
@@ -473,17 +473,10 @@ public final class Applier
     public void defragment() {
         compactionCompleted().join();
         // A full disk has no room to flush the removed rows.
-        renewSnapshots();
+        backend.renewSnapshots();
         backend.flush();
         refresh();
         backend.compact();
-    }
-
-    /// Replaces the latest snapshots, because they pin the rows that a sweep has removed since.
-    private void renewSnapshots() {
-        backend.drainToEngine();
-        backend.releaseRemovedRows();
-        refresh();
     }
 
     @Override

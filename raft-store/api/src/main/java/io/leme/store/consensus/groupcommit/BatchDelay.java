@@ -145,6 +145,7 @@ public final class BatchDelay {
             maxDelayNanos = 0;
         } else {
             long calmNanos = Math.min((long) (SHARE * flightNanos), MAX_DELAY.toNanos());
+            // A single caller is never delayed, so the load need not be measured for it.
             maxDelayNanos = expected > 1 ? (long) (calmNanos * stretch()) : 0;
         }
     }

@@ -339,8 +339,15 @@ public final class MemTableBackend implements Backend {
         releaseRemovedRows();
     }
 
+    /// Replaces the snapshots that pin removed rows: its own, and those that `afterDrain` renews.
+    public void renewSnapshots() {
+        drainToEngine();
+        releaseRemovedRows();
+        afterDrain.run();
+    }
+
     /// Lets new snapshots stop pinning the rows that were removed directly in the engine.
-    public void releaseRemovedRows() {
+    private void releaseRemovedRows() {
         lock.lock();
         try {
             // While a memtable is being drained, the engine may already hold rows that belong to a
