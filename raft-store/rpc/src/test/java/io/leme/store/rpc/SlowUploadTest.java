@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.BytePool;
 import io.leme.store.net.Http2Frames;
 import io.leme.wire.rpc.KVGrpc;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +47,10 @@ class SlowUploadTest {
         try (var connection = port.connect()) {
             if (protocol != Protocol.HTTP_1) {
                 connection.receive(Http2Frames.preface(), Integer.MAX_VALUE);
+                // Without this acknowledgement, the parts would exceed the initial window of 64
+                // KiB.
+                var ack = new Http2Frames().frame(Http2FrameTypes.SETTINGS, Http2Flags.ACK, 0);
+                connection.receive(ack.toArray(), Integer.MAX_VALUE);
             }
             connection.receive(head(protocol), Integer.MAX_VALUE);
             connection.receive(part, Integer.MAX_VALUE);
