@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.fixtures.Eventually;
 import io.leme.store.storage.FileDamage;
+import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.MemberAddRequest;
+import io.leme.wire.rpc.MoveLeaderRequest;
+import io.leme.wire.rpc.StatusRequest;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -94,7 +97,7 @@ class SelfRepairTest {
     @Test
     void aMemberWithADamagedLogWithholdsItsVoteUntilItIsRefilled() throws Exception {
         startThree();
-        a.stop();
+        stopAsFollower();
         damageLastEntry();
         long term = savedTerm();
 
@@ -115,7 +118,7 @@ class SelfRepairTest {
     @Test
     void withoutAQuorumOfTheOthersNothingIsDiscarded() throws Exception {
         startThree();
-        a.stop();
+        stopAsFollower();
         b.stop();
 
         damageLastEntry();
@@ -220,6 +223,27 @@ class SelfRepairTest {
     private long savedTerm() throws IOException {
         return Long.parseLong(
                 Files.readAllLines(segments(a).resolve("raft-meta")).get(1).replace("term=", ""));
+    }
+
+    /// Leaves the log of `a` with an open segment. A leader that stops hands over, and the new term
+    /// may close its segment.
+    private void stopAsFollower() {
+        var status = StatusRequest.getDefaultInstance();
+        long successor =
+                MaintenanceGrpc.newBlockingStub(c.channel())
+                        .status(status)
+                        .getHeader()
+                        .getMemberId();
+        var maintenance = MaintenanceGrpc.newBlockingStub(a.channel());
+        InProcessMember.whenAvailable(() -> {
+            var own = maintenance.status(status);
+            return own.getLeader() == own.getHeader().getMemberId()
+                    ? maintenance.moveLeader(
+                            MoveLeaderRequest.newBuilder().setTargetID(successor).build())
+                    : own;
+        });
+        a.put("first");
+        a.stop();
     }
 
     private void damageLastEntry() throws IOException {
