@@ -47,7 +47,7 @@ class KeyValueOperationsTest {
                 new KeyValueOperations(
                         _ -> new CompletableFuture<>(),
                         new OpenGate(),
-                        publisher::open,
+                        publisher,
                         publisher::hold,
                         CompletableFuture::new,
                         (lane, _) -> _ -> queued.add(lane),
