@@ -112,7 +112,7 @@ public final class CostRun {
         }
     }
 
-    /// Without this, the first column would mostly show the compilers and unoptimized code.
+    /// Sends puts that are not counted, because the first column would count the compilers.
     private void warmUp(Connections members, Duration length) {
         var keys = KeyGenerator.ofObjects("/cost/warm/", KEYS, WARM_UP_VALUE_BYTES);
         for (long start = System.nanoTime(); System.nanoTime() - start < length.toNanos(); ) {

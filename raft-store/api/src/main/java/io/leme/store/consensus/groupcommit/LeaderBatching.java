@@ -13,7 +13,7 @@ import java.time.Duration;
 final class LeaderBatching {
     static final int MAX_CALLERS = 8;
 
-    /// An observation holds for this long.
+    /// Many watchers or callers are assumed for this long after they were last seen.
     static final Duration MEMORY = Duration.ofMillis(100);
 
     private final Ticker ticker;

@@ -83,7 +83,8 @@ public final class EnvelopeBatcher {
         return pending.outcome;
     }
 
-    /// As [io.leme.store.consensus.EntryLog#preferFewEntries].
+    /// Makes the next entry wait for more callers if processors are busy. Returns false for a
+    /// single member, whose envelopes are never joined.
     boolean preferFewEntries() {
         pacing.preferFewEntries();
         return members.getAsInt() > 1;

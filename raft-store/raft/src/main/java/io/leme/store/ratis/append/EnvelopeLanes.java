@@ -56,7 +56,8 @@ public final class EnvelopeLanes {
                         retry -> pacing.create(LARGE_BYTES, retry).withoutOverlap());
     }
 
-    /// As [io.leme.store.consensus.EntryLog#preferFewEntries].
+    /// Makes the next entry wait for more callers if processors are busy. Returns false for a
+    /// single member, whose envelopes are never joined.
     boolean preferFewEntries() {
         return usual.preferFewEntries();
     }
