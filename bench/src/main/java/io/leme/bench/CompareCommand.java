@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.compare.Comparison;
 import io.leme.bench.compare.ComparisonPlan;
@@ -42,6 +43,7 @@ record CompareCommand(CommandLine line) implements BenchCommand {
                         line.seconds("--ramp"),
                         line.seconds("--duration"),
                         line.decimal("--rate"),
+                        line.isOn("--tls") ? Network.TLS : Network.PLAIN,
                         tempDirectory());
         List<ServerProgram> programs = contenders();
         List<Scenario> scenarios =
@@ -59,13 +61,14 @@ record CompareCommand(CommandLine line) implements BenchCommand {
     private String conditions(List<ServerProgram> programs) {
         return String.format(
                 Locale.ROOT,
-                "%s; %d rounds of %.1f s, after warm-ups of %.1f s (%s) and ramps of %.1f s",
+                "%s; %d rounds of %.1f s, after warm-ups of %.1f s (%s) and ramps of %.1f s%s",
                 programs.stream().map(ServerProgram::title).collect(Collectors.joining(", ")),
                 line.number("--rounds"),
                 seconds("--duration"),
                 seconds("--warm-up"),
                 String.join(", ", line.list("--warm-up-of")),
-                seconds("--ramp"));
+                seconds("--ramp"),
+                line.isOn("--tls") ? "; stores with TLS" : "");
     }
 
     private List<ServerProgram> contenders() {

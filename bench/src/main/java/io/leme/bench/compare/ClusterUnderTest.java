@@ -23,11 +23,17 @@ record ClusterUnderTest(
     private static final int MIN_CONNECTIONS = 8;
 
     /// Starts a cluster in a temporary directory below `parent`.
+    ///
+    /// @param usual applies unless the scenario has the conditions of production
     static ClusterUnderTest start(
-            ServerProgram program, Scenario scenario, Path parent, Consumer<String> progress)
+            ServerProgram program,
+            Scenario scenario,
+            Network usual,
+            Path parent,
+            Consumer<String> progress)
             throws IOException, InterruptedException {
         int size = scenario.members();
-        Network network = scenario.kind().isProduction() ? Network.PROXIED : Network.PLAIN;
+        Network network = scenario.kind().isProduction() ? Network.PROXIED : usual;
         return Startup.run(closer -> {
             Path data = closer.add(DataDirectory.create(parent)).path();
             var cluster =

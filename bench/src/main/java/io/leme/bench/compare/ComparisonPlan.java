@@ -1,5 +1,6 @@
 package io.leme.bench.compare;
 
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Map;
 /// @param measure length of each measurement
 /// @param openRate arrivals per second of open loops; 0 for a percentage of the slowest store's
 ///   rate
+/// @param network of the scenarios that do not have the conditions of production
 /// @param directory contains the data of all servers
 public record ComparisonPlan(
         int rounds,
@@ -21,6 +23,7 @@ public record ComparisonPlan(
         Duration ramp,
         Duration measure,
         double openRate,
+        Network network,
         Path directory) {
     public ComparisonPlan {
         warmUpsOf = Map.copyOf(warmUpsOf);

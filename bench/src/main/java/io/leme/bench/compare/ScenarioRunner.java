@@ -1,6 +1,7 @@
 package io.leme.bench.compare;
 
 import io.leme.bench.cluster.LocalCluster;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.compare.Workloads.ColdPutWorkload;
@@ -89,7 +90,11 @@ final class ScenarioRunner {
     }
 
     private ClusterUnderTest start(ServerProgram program) throws IOException, InterruptedException {
-        return ClusterUnderTest.start(program, scenario, plan.directory(), results::report);
+        // The ceiling has no TLS.
+        Network network =
+                program.kind() == ServerProgram.Kind.STORE ? plan.network() : Network.PLAIN;
+        return ClusterUnderTest.start(
+                program, scenario, network, plan.directory(), results::report);
     }
 
     void runTogether(List<ServerProgram> programs) throws InterruptedException {

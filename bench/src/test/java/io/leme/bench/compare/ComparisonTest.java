@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
@@ -147,7 +148,14 @@ class ComparisonTest {
             String... scenarios) {
         ComparisonPlan plan =
                 new ComparisonPlan(
-                        2, warmUp, Map.of(), Duration.ofMillis(50), MEASURE, 0, directory);
+                        2,
+                        warmUp,
+                        Map.of(),
+                        Duration.ofMillis(50),
+                        MEASURE,
+                        0,
+                        Network.PLAIN,
+                        directory);
         return new Comparison(
                 programs, Scenario.parseAll(List.of(scenarios)), plan, progress, found);
     }

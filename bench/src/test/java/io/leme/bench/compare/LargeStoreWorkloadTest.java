@@ -3,6 +3,7 @@ package io.leme.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
@@ -51,6 +52,7 @@ class LargeStoreWorkloadTest {
                         Duration.ZERO,
                         Duration.ofMillis(200),
                         0,
+                        Network.PLAIN,
                         directory);
         List<ServerProgram> leme = List.of(ServerProgram.leme(ShortLivedJvm.options()));
         List<Scenario> one = List.of(Scenario.parse(scenario));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
@@ -81,6 +82,7 @@ class LeaderChangeWorkloadTest {
                         Duration.ZERO,
                         Duration.ofMillis(200),
                         0,
+                        Network.PLAIN,
                         directory);
         return new Comparison(
                 List.of(ServerProgram.leme(ShortLivedJvm.options())),

@@ -2,6 +2,7 @@ package io.leme.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.load.Phases;
@@ -29,7 +30,8 @@ class ProductionWorkloadTest {
                         .with("--heartbeat-interval=50")
                         .with("--election-timeout=500");
         Programs.require("etcd");
-        try (ClusterUnderTest tested = ClusterUnderTest.start(etcd, open, directory, text -> {})) {
+        try (ClusterUnderTest tested =
+                ClusterUnderTest.start(etcd, open, Network.PLAIN, directory, text -> {})) {
             List<Long> processes = tested.cluster().processIds();
 
             RunResult delayed = runUntilEvents(tested.preparedFor(open, text -> {}), open);

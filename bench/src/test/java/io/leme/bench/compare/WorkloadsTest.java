@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.cluster.LocalCluster.Network;
 import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.load.Pace;
@@ -40,6 +41,7 @@ class WorkloadsTest {
                 ClusterUnderTest.start(
                         ServerProgram.leme(ShortLivedJvm.options()),
                         Scenario.parse("put:1:8"),
+                        Network.TLS,
                         directory,
                         text -> {});
     }

@@ -63,6 +63,7 @@ public final class BenchCommands {
             * --duration --seconds DURATION = 5s  Length of each measurement.
             * --warm-up DURATION = 200s  Load before the first round, for JIT compilation.
             --warm-up-of NAME=SECONDS = etcd=20,ceiling=60  Warm-up of individual servers.
+            --tls  Use TLS for the stores in all scenarios, not only in those of production.
             --ramp DURATION = 2s  Unmeasured load before each measurement.
             --rate N = 0  Requests per second of put-open, failover and move-leader. With 0,
                 put-open uses a percentage of the slowest store's rate, and the others 500.
