@@ -2,6 +2,7 @@ package io.leme.store.ratis.leadership;
 
 import io.leme.store.base.Ticker;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +21,10 @@ public final class LeaderTerm {
     private final Ticker clock;
     private final long startedNanos;
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
+
+    /// A copy of the appenders, because each entry iterates over them several times.
+    private volatile List<LogAppender> appenderList = List.of();
+
     private final Set<RaftPeerId> followers = ConcurrentHashMap.newKeySet();
     private final Map<RaftPeerId, Long> repliedNanos = new ConcurrentHashMap<>();
     private volatile boolean ended;
@@ -60,16 +65,18 @@ public final class LeaderTerm {
         return followers.add(follower);
     }
 
-    void add(LogAppender appender) {
+    synchronized void add(LogAppender appender) {
         appenders.put(appender.getFollowerId(), appender);
+        appenderList = List.copyOf(appenders.values());
     }
 
-    void remove(LogAppender appender) {
+    synchronized void remove(LogAppender appender) {
         appenders.remove(appender.getFollowerId(), appender);
+        appenderList = List.copyOf(appenders.values());
     }
 
     public Collection<LogAppender> appenders() {
-        return appenders.values();
+        return appenderList;
     }
 
     /// The last entry that this follower is known to have on disk.

@@ -41,7 +41,8 @@ public final class InitializingFlag {
                 configuration.getPeer(known.getId(), RaftPeerRole.FOLLOWER) != null
                         && known.getMatchIndex() >= configuration.getLogEntryIndex();
         boolean learns =
-                configuration.getPeer(known.getId(), RaftPeerRole.LISTENER) != null
+                !votes
+                        && configuration.getPeer(known.getId(), RaftPeerRole.LISTENER) != null
                         && known.hasAttemptedToInstallSnapshot();
         if ((votes || learns)
                 && !known.isCaughtUp()

@@ -41,7 +41,10 @@ public final class TransferControl {
     /// Tells the follower to start its election if it is the successor and has the whole log.
     /// Called when it has acknowledged entries, and to repeat the request.
     public static void requestElection(RaftServer.Division division, FollowerInfo follower) {
-        ((RaftServerImpl) division).getTransferLeadership().onFollowerAppendEntriesReply(follower);
+        TransferLeadership transfer = ((RaftServerImpl) division).getTransferLeadership();
+        if (transfer.isSteppingDown()) {
+            transfer.onFollowerAppendEntriesReply(follower);
+        }
     }
 
     private static final class NoTimeouts implements TimeoutExecutor {
