@@ -16,6 +16,9 @@ public final class BytePool {
     private long reservedBytes;
     private long refusals;
 
+    /// The bytes by which one reservation exceeds the limit. They do not count against small ones.
+    private long excessBytes;
+
     public BytePool(long limitBytes) {
         this.limitBytes = limitBytes;
     }
@@ -52,15 +55,20 @@ public final class BytePool {
         long free = limitBytes - reservedBytes - bytes;
         long owed = (claim.share.bytes - claim.bytes) / 2;
         if (claim.bytes + bytes <= SMALL_BYTES) {
-            return free + limitBytes / 4 >= owed;
+            return free + excessBytes + limitBytes / 4 >= owed;
         }
         return reservedBytes == claim.bytes || free >= owed;
     }
 
     private void add(Claim claim, long bytes) {
+        excessBytes += excess(claim.bytes + bytes) - excess(claim.bytes);
         claim.bytes += bytes;
         claim.share.bytes += bytes;
         reservedBytes += bytes;
+    }
+
+    private long excess(long claimBytes) {
+        return claimBytes <= SMALL_BYTES ? 0 : Math.max(0, claimBytes - limitBytes);
     }
 
     private synchronized void release(Claim claim) {
