@@ -188,7 +188,7 @@ final class LaneAdmission {
                             proposal.applyNanos / WriteBudget.NANOS_PER_BYTE, cost, charge.cost());
         }
         long pauseNanos = budget.pauseNanos(cost, flightNanos);
-        if (pauseNanos > 0) {
+        if (pauseNanos > 0 && pauseNanos > pausedUntilNanos - ticker.nanos()) {
             pausedUntilNanos = ticker.nanos() + pauseNanos;
         }
     }
