@@ -22,6 +22,9 @@ import java.util.function.DoubleSupplier;
 ///
 /// Amounts are in any unit. Guarded by the owner's lock, which the alarm doesn't take.
 public final class BatchDelay {
+    /// The leader awaits each caller only if the envelopes are at most this large on average.
+    public static final long SMALL_ENVELOPE_BYTES = 4 << 10;
+
     private static final double ENOUGH = 0.95;
     private static final double SHARE = 1.5;
     private static final Duration MAX_DELAY = Duration.ofMillis(3);

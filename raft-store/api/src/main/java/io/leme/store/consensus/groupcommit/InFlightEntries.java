@@ -42,7 +42,10 @@ final class InFlightEntries {
     @Nullable InFlightEntry beginNext(Ticker ticker) {
         queue.admitDue();
         if (!queue.isEmpty()) {
-            boolean singly = leaderBatching.appliesTo(commandsInSlots + queue.size());
+
+            boolean singly =
+                    leaderBatching.appliesTo(commandsInSlots + queue.size())
+                            && queue.bytes() <= queue.size() * BatchDelay.SMALL_ENVELOPE_BYTES;
             if (isNextDue(singly)) {
                 return begin(
                         singly ? List.of(queue.remove()) : queue.removeBatch(), ticker.nanos());

@@ -76,6 +76,17 @@ class GroupCommitTest {
     }
 
     @Test
+    void aMemberBatchesLargerWritesToManyWatchersItself() {
+        GroupCommit batching = proposals(10_000);
+        batching.delivering(WatchBackpressure.MANY_WATCHERS);
+        String key = "k".repeat((int) BatchDelay.SMALL_ENVELOPE_BYTES);
+
+        proposeAll(batching, key, key, key);
+
+        assertThat(log.size()).isEqualTo(1);
+    }
+
+    @Test
     void aMemberBatchesAgainWhenTheWatchersAreGone() {
         GroupCommit batching = proposals(100);
         batching.delivering(WatchBackpressure.MANY_WATCHERS);

@@ -2,6 +2,7 @@ package io.leme.store.ratis.append;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.consensus.groupcommit.EntryPacing;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -25,7 +26,6 @@ public final class EnvelopeBatcher {
     /// So many bytes are worth an entry of their own.
     public static final int LARGE_BYTES = 72 << 10;
 
-    private static final long SMALL_ENVELOPE_BYTES = 4 << 10;
     private static final int REPEATEDLY = 3;
 
     private final IntSupplier members;
@@ -164,7 +164,7 @@ public final class EnvelopeBatcher {
         int answered = batch.envelopes.size();
         int usual = members.getAsInt();
         entriesWithWaiting = queue.isEmpty() ? 0 : Math.min(entriesWithWaiting + 1, REPEATEDLY);
-        if (answered <= usual || batch.bytes > answered * SMALL_ENVELOPE_BYTES) {
+        if (answered <= usual || batch.bytes > answered * BatchDelay.SMALL_ENVELOPE_BYTES) {
             return usual;
         }
         return answered + (entriesWithWaiting == REPEATEDLY ? queue.size() : 0);
