@@ -22,6 +22,7 @@ import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -220,8 +221,8 @@ final class LifeMember {
     /// Reads all files, as the scrubber does.
     void scrub() throws InterruptedException {
         try {
-            run().state.verify(Long.MAX_VALUE);
-            run().node.verification().run(Long.MAX_VALUE);
+            run().state.verify(_ -> Duration.ZERO);
+            run().node.verification().run(_ -> Duration.ZERO);
         } catch (IOException | StorageException found) {
             run().failures.add(found);
         }

@@ -1,6 +1,7 @@
 package io.leme.store.storage;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.function.LongFunction;
 
 /// Called after each file of a verification, which it may delay, or end by throwing.
 @FunctionalInterface
@@ -9,12 +10,8 @@ public interface VerificationProgress<E extends Exception> {
 
     void verified(long fileBytes) throws E;
 
-    /// Keeps the average rate below `bytesPerSecond`.
-    static VerificationProgress<InterruptedException> limitedTo(long bytesPerSecond) {
-        if (bytesPerSecond <= 0) {
-            throw new IllegalArgumentException("the rate is not positive: " + bytesPerSecond);
-        }
-        // A sleep of no time would ignore an interrupt.
-        return bytes -> TimeUnit.NANOSECONDS.sleep(1 + (long) (1e9 * bytes / bytesPerSecond));
+    /// @param pauseAfter gets the bytes of a file
+    static VerificationProgress<InterruptedException> pausing(LongFunction<Duration> pauseAfter) {
+        return bytes -> Thread.sleep(pauseAfter.apply(bytes));
     }
 }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -81,7 +82,7 @@ final class StateDamageTest {
         FileDamage.FLIPPED.applyTo(current, ".sst");
 
         try (var state = new Applier(root, BACKENDS.unverifiedAtStart(), ApplyObserver.NONE)) {
-            assertDamaged(() -> state.verify(Long.MAX_VALUE));
+            assertDamaged(() -> state.verify(_ -> Duration.ZERO));
         }
     }
 
@@ -135,7 +136,7 @@ final class StateDamageTest {
             for (String sort : sorts) {
                 how.applyTo(current, sort);
             }
-            state.verify(Long.MAX_VALUE);
+            state.verify(_ -> Duration.ZERO);
             state.checkpoint(copy);
             read(state);
         }
@@ -152,7 +153,7 @@ final class StateDamageTest {
 
             assertDamaged(() -> state.checkpoint(copy));
             assertThat(reported).hasSize(1);
-            assertDamaged(() -> state.verify(Long.MAX_VALUE));
+            assertDamaged(() -> state.verify(_ -> Duration.ZERO));
             assertThat(reported).hasSize(1);
         }
     }
@@ -254,7 +255,8 @@ final class StateDamageTest {
         try (Applier state = open()) {
             Thread.currentThread().interrupt();
 
-            assertThatThrownBy(() -> state.verify(1)).isInstanceOf(InterruptedException.class);
+            assertThatThrownBy(() -> state.verify(Duration::ofSeconds))
+                    .isInstanceOf(InterruptedException.class);
             assertThat(reported).isEmpty();
         }
     }

@@ -4,6 +4,7 @@ import io.leme.store.base.DamagedDataException.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
 /// Checks the files of a log that is in use against their checksums. It reads only entries that
@@ -28,15 +29,15 @@ public final class LogVerification {
         this.tail = new LogTail(directory);
     }
 
-    /// Reads the log once, no faster than this.
+    /// Reads the log once, and pauses after the bytes of each step.
     ///
     /// @throws UnusableLogException for damage
-    public void run(long bytesPerSecond) throws IOException, InterruptedException {
+    public void run(LongFunction<Duration> pauseAfter) throws IOException, InterruptedException {
         MetadataFile.TERM_AND_VOTE.requireIn(directory);
         for (MetadataFile file : MetadataFile.values()) {
             var _ = file.read(directory);
         }
-        Duration pause = Duration.ofSeconds(STEP_BYTES).dividedBy(bytesPerSecond);
+
         long last = applied.getAsLong();
         for (long next = first.getAsLong(); next <= last; ) {
             int entries = tail.countIntact(next, last, STEP_BYTES);
@@ -47,7 +48,7 @@ public final class LogVerification {
                         "entry %d in %s is damaged or missing".formatted(next, directory));
             }
             next = Math.max(next + entries, kept);
-            Thread.sleep(pause);
+            Thread.sleep(pauseAfter.apply(STEP_BYTES));
         }
     }
 }

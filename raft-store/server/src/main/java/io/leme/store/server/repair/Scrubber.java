@@ -1,7 +1,6 @@
 package io.leme.store.server.repair;
 
 import io.leme.store.base.DamagedDataException;
-import io.leme.store.base.Ticker;
 import io.leme.store.telemetry.Metrics;
 import java.io.IOException;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,10 +16,6 @@ import org.slf4j.LoggerFactory;
 /// still have an intact copy.
 public final class Scrubber implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
-    private static final long BYTES_PER_SECOND = 8 << 20;
-
-    /// A pause is at least this many times as long as the pass before it.
-    private static final int PAUSE_FACTOR = 9;
 
     private final List<Check> checks;
     private final Duration interval;
@@ -32,10 +28,28 @@ public final class Scrubber implements AutoCloseable {
 
     /// Reads some files once, and throws if they are damaged.
     public interface Check {
-        void run(long bytesPerSecond) throws IOException, InterruptedException;
+        void run(LongFunction<Duration> pauseAfter) throws IOException, InterruptedException;
     }
 
-    /// @param interval the shortest pause before a pass; zero for no passes
+    /// The pauses of one check, by the bytes that it has just read. Small files are read quickly.
+    /// The rest is spread evenly, because requests would notice the processor time of a burst.
+    static final class Pace implements LongFunction<Duration> {
+        private static final long FIRST_SECOND_BYTES = 8 << 20;
+        private static final long BYTES_PER_SECOND = 1 << 20;
+
+        private long quickBytesLeft = FIRST_SECOND_BYTES;
+
+        @Override
+        public Duration apply(long bytes) {
+            long quick = Math.min(bytes, quickBytesLeft);
+            quickBytesLeft -= quick;
+            return Duration.ofSeconds(quick)
+                    .dividedBy(FIRST_SECOND_BYTES)
+                    .plus(Duration.ofSeconds(bytes - quick).dividedBy(BYTES_PER_SECOND));
+        }
+    }
+
+    /// @param interval the pause before a pass; zero for no passes
     /// @param onDamage gets the first finding, which ends the checks
     public Scrubber(
             List<Check> checks, Duration interval, Consumer<DamagedDataException> onDamage) {
@@ -57,14 +71,12 @@ public final class Scrubber implements AutoCloseable {
 
     private void run() {
         try {
-            for (long passNanos = 0; !closed; passes.incrementAndGet()) {
-                Thread.sleep(
-                        Duration.ofNanos(Math.max(interval.toNanos(), PAUSE_FACTOR * passNanos)));
-                long began = Ticker.SYSTEM.nanos();
+            while (!closed) {
+                Thread.sleep(interval);
                 for (Check check : checks) {
                     run(check);
                 }
-                passNanos = Ticker.SYSTEM.nanos() - began;
+                passes.incrementAndGet();
             }
         } catch (DamagedDataException damage) {
             onDamage.accept(damage);
@@ -75,7 +87,7 @@ public final class Scrubber implements AutoCloseable {
 
     private void run(Check check) throws DamagedDataException, InterruptedException {
         try {
-            check.run(BYTES_PER_SECOND);
+            check.run(new Pace());
         } catch (IOException | RuntimeException failure) {
             if (closed) {
                 return;

@@ -200,7 +200,7 @@ public final class SelfRepair {
     /// Reads the whole state, and returns its position.
     private LogPosition verifyState() throws InterruptedIOException {
         try (var opened = new Applier(state, RocksBackend::open, ApplyObserver.NONE)) {
-            opened.verify(Long.MAX_VALUE);
+            opened.verify(_ -> Duration.ZERO);
             return opened.durable();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
