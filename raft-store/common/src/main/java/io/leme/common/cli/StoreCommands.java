@@ -153,7 +153,7 @@ public final class StoreCommands {
             --auto-compaction-retention AMOUNT = 0
                 History to keep: hours, a duration or revisions; 0 keeps all.
             --scrub-interval DURATION = 15s
-                Shortest pause between checks of all files for damage; 0 disables them.
+                Pause between checks of all files for damage; 0 disables them.
             --max-repairs N = 3  Repairs of damaged files within a day; 0 disables them.
             --initial-corrupt-check  Do not start if the keys differ from another member's.
             --corrupt-check-time DURATION = 0s  Time between corruption checks; 0 disables them.

@@ -42,7 +42,6 @@ final class InFlightEntries {
     @Nullable InFlightEntry beginNext(Ticker ticker) {
         queue.admitDue();
         if (!queue.isEmpty()) {
-
             boolean singly =
                     leaderBatching.appliesTo(commandsInSlots + queue.size())
                             && queue.bytes() <= queue.size() * BatchDelay.SMALL_ENVELOPE_BYTES;

@@ -31,7 +31,7 @@ public final class Scrubber implements AutoCloseable {
         void run(LongFunction<Duration> pauseAfter) throws IOException, InterruptedException;
     }
 
-    /// The pauses of one check, by the bytes that it has just read. Small files are read quickly.
+    /// The pauses of one check, by the bytes that it has just read. The first are read quickly.
     /// The rest is spread evenly, because requests would notice the processor time of a burst.
     static final class Pace implements LongFunction<Duration> {
         private static final long FIRST_SECOND_BYTES = 8 << 20;
