@@ -294,7 +294,9 @@ public final class StoreServer implements AutoCloseable {
     private void startScrubber(Applier state, RatisNode node, FatalErrorHandler halt) {
         var scrubber =
                 new Scrubber(
-                        List.of(state::verify, node.verification()::run),
+                        List.of(
+                                pause -> state.verify(bytes -> Thread.sleep(pause.apply(bytes))),
+                                node.verification()::run),
                         settings.member().maintenance().scrubInterval(),
                         damage ->
                                 Thread.ofPlatform()

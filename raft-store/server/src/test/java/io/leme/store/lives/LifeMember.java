@@ -221,7 +221,7 @@ final class LifeMember {
     /// Reads all files, as the scrubber does.
     void scrub() throws InterruptedException {
         try {
-            run().state.verify(_ -> Duration.ZERO);
+            run().state.verify(_ -> {});
             run().node.verification().run(_ -> Duration.ZERO);
         } catch (IOException | StorageException found) {
             run().failures.add(found);

@@ -35,11 +35,9 @@ import io.leme.store.storage.memtable.MemTableBackend;
 import io.leme.store.storage.space.UnflushedRows;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.LongFunction;
 import java.util.function.Predicate;
 
 /// The state machine: applies log entries to the tables and publishes the results.
@@ -312,13 +310,14 @@ public final class Applier
         }
     }
 
-    /// Checks each file of the state once against its checksums, and pauses after the bytes of
-    /// each. Delays no other call, and returns early when the state is closed or replaced.
+    /// Checks each file of the state once against its checksums. Delays no other call, and returns
+    /// early when the state is closed or replaced.
     ///
     /// @throws io.leme.store.storage.StorageException for damage, which is reported first, and for
     ///   an I/O error
-    public void verify(LongFunction<Duration> pauseAfter) throws InterruptedException {
-        backend.verify(VerificationProgress.pausing(pauseAfter));
+    public void verify(VerificationProgress<InterruptedException> progress)
+            throws InterruptedException {
+        backend.verify(progress);
     }
 
     @Override

@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -82,7 +81,7 @@ final class StateDamageTest {
         FileDamage.FLIPPED.applyTo(current, ".sst");
 
         try (var state = new Applier(root, BACKENDS.unverifiedAtStart(), ApplyObserver.NONE)) {
-            assertDamaged(() -> state.verify(_ -> Duration.ZERO));
+            assertDamaged(() -> state.verify(_ -> {}));
         }
     }
 
@@ -136,7 +135,7 @@ final class StateDamageTest {
             for (String sort : sorts) {
                 how.applyTo(current, sort);
             }
-            state.verify(_ -> Duration.ZERO);
+            state.verify(_ -> {});
             state.checkpoint(copy);
             read(state);
         }
@@ -153,7 +152,7 @@ final class StateDamageTest {
 
             assertDamaged(() -> state.checkpoint(copy));
             assertThat(reported).hasSize(1);
-            assertDamaged(() -> state.verify(_ -> Duration.ZERO));
+            assertDamaged(() -> state.verify(_ -> {}));
             assertThat(reported).hasSize(1);
         }
     }
@@ -255,7 +254,7 @@ final class StateDamageTest {
         try (Applier state = open()) {
             Thread.currentThread().interrupt();
 
-            assertThatThrownBy(() -> state.verify(Duration::ofSeconds))
+            assertThatThrownBy(() -> state.verify(Thread::sleep))
                     .isInstanceOf(InterruptedException.class);
             assertThat(reported).isEmpty();
         }

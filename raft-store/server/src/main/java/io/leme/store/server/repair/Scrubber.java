@@ -31,8 +31,8 @@ public final class Scrubber implements AutoCloseable {
         void run(LongFunction<Duration> pauseAfter) throws IOException, InterruptedException;
     }
 
-    /// The pauses of one check, by the bytes that it has just read. The first are read quickly.
-    /// The rest is spread evenly, because requests would notice the processor time of a burst.
+    /// The pauses of one check, by the bytes that it has just read. The first are read quickly. The
+    /// rest is spread evenly, because requests would notice the processor time of a burst.
     static final class Pace implements LongFunction<Duration> {
         private static final long FIRST_SECOND_BYTES = 8 << 20;
         private static final long BYTES_PER_SECOND = 1 << 20;

@@ -200,7 +200,8 @@ public final class SelfRepair {
     /// Reads the whole state, and returns its position.
     private LogPosition verifyState() throws InterruptedIOException {
         try (var opened = new Applier(state, RocksBackend::open, ApplyObserver.NONE)) {
-            opened.verify(_ -> Duration.ZERO);
+            // A sleep of no time still ends the check after an interrupt.
+            opened.verify(_ -> Thread.sleep(Duration.ZERO));
             return opened.durable();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
