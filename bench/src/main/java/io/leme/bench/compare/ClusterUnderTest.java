@@ -24,7 +24,7 @@ record ClusterUnderTest(
 
     /// Starts a cluster in a temporary directory below `parent`.
     ///
-    /// @param usual applies unless the scenario has the conditions of production
+    /// @param usual the network to use, except in production scenarios, which have their own
     static ClusterUnderTest start(
             ServerProgram program,
             Scenario scenario,

@@ -112,7 +112,7 @@ public final class CostRun {
         }
     }
 
-    /// Sends puts that are not counted, because the first column would count the compilers.
+    /// Sends unmeasured puts, so that JIT compilation does not distort the first measurement.
     private void warmUp(Connections members, Duration length) {
         var keys = KeyGenerator.ofObjects("/cost/warm/", KEYS, WARM_UP_VALUE_BYTES);
         for (long start = System.nanoTime(); System.nanoTime() - start < length.toNanos(); ) {

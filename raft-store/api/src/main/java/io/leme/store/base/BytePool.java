@@ -16,7 +16,8 @@ public final class BytePool {
     private long reservedBytes;
     private long refusals;
 
-    /// The bytes by which one reservation exceeds the limit. They do not count against small ones.
+    /// The part of an oversized reservation that is above the limit. Small reservations ignore it,
+    /// so that they still fit.
     private long excessBytes;
 
     public BytePool(long limitBytes) {

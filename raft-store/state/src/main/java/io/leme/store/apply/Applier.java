@@ -310,8 +310,8 @@ public final class Applier
         }
     }
 
-    /// Checks each file of the state once against its checksums. Delays no other call, and returns
-    /// early when the state is closed or replaced.
+    /// Checks each file of the state once against its checksums. The check blocks no other call,
+    /// and ends early if the state is closed or replaced.
     ///
     /// @throws io.leme.store.storage.StorageException for damage, which is reported first, and for
     ///   an I/O error

@@ -22,7 +22,8 @@ import java.util.function.DoubleSupplier;
 ///
 /// Amounts are in any unit. Guarded by the owner's lock, which the alarm doesn't take.
 public final class BatchDelay {
-    /// The leader awaits each caller only if the envelopes are at most this large on average.
+    /// The largest average size of envelopes for which the leader delays a batch until all recent
+    /// callers have written again. Members batch larger commands themselves.
     public static final long SMALL_ENVELOPE_BYTES = 4 << 10;
 
     private static final double ENOUGH = 0.95;

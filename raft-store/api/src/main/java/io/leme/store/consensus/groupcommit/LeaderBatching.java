@@ -13,7 +13,7 @@ import java.time.Duration;
 final class LeaderBatching {
     static final int MAX_CALLERS = 8;
 
-    /// Many watchers or callers are assumed for this long after they were last seen.
+    /// How long a member remembers that it has seen many watchers, or many callers.
     static final Duration MEMORY = Duration.ofMillis(100);
 
     private final Ticker ticker;

@@ -83,8 +83,9 @@ public final class EnvelopeBatcher {
         return pending.outcome;
     }
 
-    /// Makes the next entry wait for more callers if processors are busy. Returns false for a
-    /// single member, whose envelopes are never joined.
+    /// Delays the next log entry while processors are busy, so that it holds more writes.
+    ///
+    /// @return false in a cluster of one member, which has no forwarded writes to batch
     boolean preferFewEntries() {
         pacing.preferFewEntries();
         return members.getAsInt() > 1;

@@ -56,8 +56,7 @@ public final class EnvelopeLanes {
                         retry -> pacing.create(LARGE_BYTES, retry).withoutOverlap());
     }
 
-    /// Makes the next entry wait for more callers if processors are busy. Returns false for a
-    /// single member, whose envelopes are never joined.
+    /// Calls [EnvelopeBatcher#preferFewEntries] on the lane for ordinary writes.
     boolean preferFewEntries() {
         return usual.preferFewEntries();
     }

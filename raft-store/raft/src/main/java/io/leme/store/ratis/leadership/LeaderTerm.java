@@ -22,7 +22,7 @@ public final class LeaderTerm {
     private final long startedNanos;
     private final Map<RaftPeerId, LogAppender> appenders = new ConcurrentHashMap<>();
 
-    /// A copy of the appenders, because each entry iterates over them several times.
+    /// The values of `appenders` as a list, which is cheaper to iterate for each log entry.
     private volatile List<LogAppender> appenderList = List.of();
 
     private final Set<RaftPeerId> followers = ConcurrentHashMap.newKeySet();

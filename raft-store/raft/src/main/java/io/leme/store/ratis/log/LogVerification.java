@@ -29,8 +29,9 @@ public final class LogVerification {
         this.tail = new LogTail(directory);
     }
 
-    /// Reads the log once, and pauses after the bytes of each step.
+    /// Reads the log once, in steps.
     ///
+    /// @param pauseAfter returns how long to sleep after reading a number of bytes
     /// @throws UnusableLogException for damage
     public void run(LongFunction<Duration> pauseAfter) throws IOException, InterruptedException {
         MetadataFile.TERM_AND_VOTE.requireIn(directory);

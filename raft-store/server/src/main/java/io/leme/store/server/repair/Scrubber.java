@@ -31,8 +31,9 @@ public final class Scrubber implements AutoCloseable {
         void run(LongFunction<Duration> pauseAfter) throws IOException, InterruptedException;
     }
 
-    /// The pauses of one check, by the bytes that it has just read. The first are read quickly. The
-    /// rest is spread evenly, because requests would notice the processor time of a burst.
+    /// Limits the read rate of one check by returning the pause after each read. The first 8 MiB
+    /// take a second, so that a small store is checked quickly. The rest is read at 1 MiB/s, so
+    /// that the check takes little processor time from requests.
     static final class Pace implements LongFunction<Duration> {
         private static final long FIRST_SECOND_BYTES = 8 << 20;
         private static final long BYTES_PER_SECOND = 1 << 20;

@@ -200,7 +200,7 @@ public final class SelfRepair {
     /// Reads the whole state, and returns its position.
     private LogPosition verifyState() throws InterruptedIOException {
         try (var opened = new Applier(state, RocksBackend::open, ApplyObserver.NONE)) {
-            // A sleep of no time still ends the check after an interrupt.
+            // Thread.sleep throws if the thread is interrupted, so a shutdown ends the check.
             opened.verify(_ -> Thread.sleep(Duration.ZERO));
             return opened.durable();
         } catch (InterruptedException stopped) {
