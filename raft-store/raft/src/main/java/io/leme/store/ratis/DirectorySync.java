@@ -33,11 +33,15 @@ final class DirectorySync implements LogTasks.Steps {
     private final TruncationMarker truncation;
     private final AppliedMarker marker;
     private final Supervisor supervisor;
+    private final Runnable rolled;
 
     /// The first entry that each queued truncation removes. Bounded by the queue to the disk.
     private final Queue<Long> truncations = new ConcurrentLinkedQueue<>();
 
-    DirectorySync(RatisSettings settings, AppliedMarker marker, Supervisor supervisor) {
+    /// @param rolled runs after a segment was created or closed, and must not block
+    DirectorySync(
+            RatisSettings settings, AppliedMarker marker, Supervisor supervisor, Runnable rolled) {
+        this.rolled = rolled;
         this.marker = marker;
         this.root = settings.directory();
         this.segments = settings.segments();
@@ -69,7 +73,10 @@ final class DirectorySync implements LogTasks.Steps {
 
     @Override
     public UncheckedAutoCloseable rolling() {
-        return this::segmentsChanged;
+        return () -> {
+            segmentsChanged();
+            rolled.run();
+        };
     }
 
     private void segmentsChanged() {

@@ -41,6 +41,7 @@ import io.leme.store.ratis.log.HistoryMarker;
 import io.leme.store.ratis.log.LogInspection;
 import io.leme.store.ratis.log.LogTail;
 import io.leme.store.ratis.log.LogVerification;
+import io.leme.store.ratis.log.SegmentEviction;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerService;
 import io.leme.store.ratis.peer.PeerTraffic;
@@ -141,7 +142,8 @@ final class NodeAssembly {
         marker = AppliedMarker.open(settings.directory());
         replay = new StartupReplay(marker, threads.completions());
         var supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
-        var directory = new DirectorySync(settings, marker, supervisor);
+        var eviction = new SegmentEviction(settings.segments(), ticker);
+        var directory = new DirectorySync(settings, marker, supervisor, eviction::start);
 
         checkpoints = new CheckpointFetch(channels, settings.incoming(), ticker);
         copies = new CheckpointSender(state, settings.outgoing(), threads.slow(), ticker);

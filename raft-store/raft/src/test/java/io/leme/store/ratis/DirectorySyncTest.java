@@ -44,7 +44,9 @@ class DirectorySyncTest {
                                 Optional.empty())
                         .settings();
         var supervisor = new Supervisor("test", (reason, cause) -> halts.add(reason));
-        sync = new DirectorySync(settings, AppliedMarker.open(settings.directory()), supervisor);
+        sync =
+                new DirectorySync(
+                        settings, AppliedMarker.open(settings.directory()), supervisor, () -> {});
         segments = settings.segments();
     }
 

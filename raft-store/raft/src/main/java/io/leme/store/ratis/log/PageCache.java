@@ -1,0 +1,59 @@
+package io.leme.store.ratis.log;
+
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.invoke.MethodHandle;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Removes files from the kernel's page cache on 64-bit Linux, for which the JDK has no call.
+@SuppressWarnings("restricted")
+final class PageCache {
+    private static final Logger LOG = LoggerFactory.getLogger(PageCache.class);
+    private static final int READ_ONLY_CLOSE_ON_EXEC = 0x80000;
+    private static final int POSIX_FADV_DONTNEED = 4;
+
+    private PageCache() {}
+
+    /// Does nothing on other systems, or if the file is gone. Pages that are not on disk yet stay.
+    @SuppressWarnings("IllegalCatch") // invokeExact declares Throwable
+    static void evict(Path file) {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            return;
+        }
+        try (Arena arena = Arena.ofConfined()) {
+            int descriptor =
+                    (int)
+                            Libc.OPEN.invokeExact(
+                                    arena.allocateFrom(file.toString()), READ_ONLY_CLOSE_ON_EXEC);
+            if (descriptor >= 0) {
+                var _ = (int) Libc.ADVISE.invokeExact(descriptor, 0L, 0L, POSIX_FADV_DONTNEED);
+                var _ = (int) Libc.CLOSE.invokeExact(descriptor);
+            }
+        } catch (Throwable unsupported) {
+            LOG.debug("cannot evict {} from the page cache", file, unsupported);
+        }
+    }
+
+    /// Is linked at its first use.
+    private static final class Libc {
+        static final MethodHandle OPEN = link("open", ADDRESS, JAVA_INT);
+        static final MethodHandle ADVISE =
+                link("posix_fadvise", JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_INT);
+        static final MethodHandle CLOSE = link("close", JAVA_INT);
+
+        private static MethodHandle link(String name, MemoryLayout... parameters) {
+            Linker linker = Linker.nativeLinker();
+            return linker.downcallHandle(
+                    linker.defaultLookup().findOrThrow(name),
+                    FunctionDescriptor.of(JAVA_INT, parameters));
+        }
+    }
+}
