@@ -187,7 +187,7 @@ final class LaneAdmission {
                     Math.clamp(
                             proposal.applyNanos / WriteBudget.NANOS_PER_BYTE, cost, charge.cost());
         }
-        long pauseNanos = budget.pauseNanos(cost, flightNanos);
+        long pauseNanos = budget.pauseNanos(lane, cost, flightNanos);
         if (pauseNanos > 0 && pauseNanos > pausedUntilNanos - ticker.nanos()) {
             pausedUntilNanos = ticker.nanos() + pauseNanos;
         }

@@ -23,8 +23,9 @@ final class WriteBudget {
     private static final Duration LONGEST_SYNC = Duration.ofMillis(50);
     private static final Duration MAX_PAUSE = Duration.ofSeconds(1);
 
-    /// The longest pause with busy processors, as a multiple of the command's service time. With
-    /// idle processors the factor is 1.
+    /// The longest pause of a timed lane with busy processors, as a multiple of the command's
+    /// service time. Otherwise the factor is 1: large values need no more, because the leader
+    /// replicates them one at a time.
     private static final double BUSY_PAUSE_FACTOR = 3;
 
     private final Ticker ticker;
@@ -60,12 +61,13 @@ final class WriteBudget {
     }
 
     /// The pause after a command of this cost, which grows with its excess over the budget.
-    long pauseNanos(long cost, long flightNanos) {
+    long pauseNanos(WriteLane lane, long cost, long flightNanos) {
         if (cost <= CONTENDED_BYTES || !isContended()) {
             return 0;
         }
         double excess = 1 - (double) bytes() / cost;
-        double factor = 1 + BatchDelay.strain(load.getAsDouble()) * (BUSY_PAUSE_FACTOR - 1);
+        double strain = lane.isTimed() ? BatchDelay.strain(load.getAsDouble()) : 0;
+        double factor = 1 + strain * (BUSY_PAUSE_FACTOR - 1);
         return Math.clamp(
                 (long) (serviceNanos(flightNanos) * excess * factor), 0, MAX_PAUSE.toNanos());
     }
