@@ -6,7 +6,7 @@
 # options that depend on the memory. YOUNG is the largest young generation in MB. With less, much that
 # is short-lived moves to the old generation, where it stays for long.
 add_server_options() {
-  local role memory modes
+  local role memory modes tunables=glibc.malloc.hugetlb=1
   for role in server "${@:3}"; do words+=("@$parts/$role.options"); done
   find_memory ''
   size_server "$1" "$2"
@@ -17,7 +17,10 @@ add_server_options() {
   elif { read -r modes </sys/kernel/mm/transparent_hugepage/enabled; } 2>/dev/null && [[ $modes != *'[never]'* ]]; then
     # With huge pages a store needs about a tenth less processor time.
     words+=(-XX:+UseTransparentHugePages)
-    export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
+    # A member's batches and memtables go back to the system when they are freed. In glibc's heap they
+    # would leave holes of up to 100 MB until the next trim.
+    [[ $1 != *StoreMain ]] || tunables+=:glibc.malloc.mmap_threshold=2097152:glibc.malloc.trim_threshold=8388608
+    export GLIBC_TUNABLES=${GLIBC_TUNABLES:-$tunables}
   fi
 }
 
