@@ -52,6 +52,7 @@
     <module>api-gateway/launcher</module>
     <module>client/test</module>
     <module>bench</module>
+    <module>config/checkout</module>
   </modules>
 
   <properties>

@@ -49,14 +49,6 @@
     </subpackage>
   </subpackage>
 
-  <!-- The script compiles it without Maven. -->
-  <subpackage name="checkout" strategyOnMismatch="disallowed">
-    <allow pkg="java"/>
-    <allow pkg="io.leme.common.cli"/>
-    <allow pkg="io.leme.launcher.checkout"/>
-    <allow class="org.jspecify.annotations.NullMarked"/>
-  </subpackage>
-
   <subpackage name="machine">
     <allow pkg="javax.crypto"/>
     <allow pkg="com.fasterxml.jackson"/>

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Leme in its source tree. Detects what is stale without a JVM; io.leme.launcher.checkout builds and trains it.
+# Leme in its source tree. Detects what is stale without a JVM; io.leme.checkout builds and trains it.
 version=$(sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$home/pom.xml") tool=$home/target/launcher
 
 # These take a program: raft-store, api-gateway or bench.
@@ -78,11 +78,11 @@ step() { await '' exec_tool "$1" || exit $(($? == 64 ? 0 : $?)); }
 # exec_tool PROPERTY: becomes CheckoutMain. Plain javac compiles it, because it is what runs Maven.
 exec_tool() {
   local common=$home/raft-store/common/src/main/java/io/leme/common
-  local sources=({"$home"/api-gateway/launcher/src/main/java/io/leme/launcher/checkout,"$common"/cli}/[[:upper:]]*.java
+  local sources=({"$home"/config/checkout/src/main/java/io/leme/checkout,"$common"/cli}/[[:upper:]]*.java
     "$common"/syntax/Go{Boolean,Duration}.java)
   has_tool || exclusively "$tool/lock" compile_tool
   exec "$JAVA_HOME/bin/java" "@$parts/terminal.options" -Dleme.checkout=true "-Dleme.root=$home" "-Dleme.version=$version" \
-    "-Dleme.program=$program" ${1:+"$1"} -cp "$tool" io.leme.launcher.checkout.CheckoutMain "${typed[@]}"
+    "-Dleme.program=$program" ${1:+"$1"} -cp "$tool" io.leme.checkout.CheckoutMain "${typed[@]}"
 }
 has_tool() { [[ -z $(find "${sources[@]}" -newer "$tool/compiled" 2>&1) ]]; }
 compile_tool() {

@@ -1,4 +1,4 @@
-package io.leme.launcher.checkout;
+package io.leme.checkout;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;

@@ -1,6 +1,6 @@
-package io.leme.launcher.checkout;
+package io.leme.checkout;
 
-import static io.leme.launcher.checkout.Checkout.say;
+import static io.leme.checkout.Checkout.say;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandTree;

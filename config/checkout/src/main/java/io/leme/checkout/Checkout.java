@@ -1,4 +1,4 @@
-package io.leme.launcher.checkout;
+package io.leme.checkout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.leme.launcher.checkout;
+package io.leme.checkout;
 
 import java.io.IOException;
 import java.io.InputStream;

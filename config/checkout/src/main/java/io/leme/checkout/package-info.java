@@ -4,6 +4,6 @@
 /// They run before Maven has built anything. The script `leme` compiles this package and the
 /// command tree with plain javac into `target/launcher`, so both may use only the JDK.
 @NullMarked
-package io.leme.launcher.checkout;
+package io.leme.checkout;
 
 import org.jspecify.annotations.NullMarked;
