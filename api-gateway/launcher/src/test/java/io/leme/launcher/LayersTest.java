@@ -98,7 +98,7 @@ final class LayersTest {
                 .and()
                 .haveNameNotMatching(".*[.](GatewayServer|Terminal|FromOptions)")
                 .and()
-                .haveNameNotMatching(".*[.](WaitLimit|SystemTimers|ClockThread|TimeSlice|MavenRun)")
+                .haveNameNotMatching(".*[.](WaitLimit|SystemTimers|ClockThread|TimeSlice)")
                 .should()
                 .accessTargetWhere(
                         describe(

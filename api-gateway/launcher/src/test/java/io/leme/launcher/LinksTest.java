@@ -2,6 +2,7 @@ package io.leme.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,7 @@ class LinksTest {
 
     @Test
     void noLinkOfTheRepositoryIsBroken() throws IOException {
-        assertThat(BrokenLinks.below(Path.of(System.getProperty("leme.root")))).isEmpty();
+        assertThat(BrokenLinks.below(SourceTree.ROOT)).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.fixtures.SourceTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `docs/gateway/workers.md` says.
 @Tag("cluster")
 class ControlPlaneLossTest {
-    private static final Path MANUAL =
-            Path.of(System.getProperty("leme.root"), "docs/gateway/workers.md");
+    private static final Path MANUAL = SourceTree.path("docs/gateway/workers.md");
     private static final String CONTAINERS =
             "get pods -A -o jsonpath={..containerStatuses[*].containerID}";
     private static final String READY_SINCE =

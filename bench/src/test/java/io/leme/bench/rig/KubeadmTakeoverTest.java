@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.leme.bench.cluster.ServerProcess;
 import io.leme.fixtures.Programs;
+import io.leme.fixtures.SourceTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,9 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class KubeadmTakeoverTest {
     private static final Path STORE =
-            Path.of(
-                    System.getProperty("leme.root"),
-                    "config/release/share/kubeadm/leme-store.yaml");
+            SourceTree.path("config/release/share/kubeadm/leme-store.yaml");
     private static final String MANIFESTS = "/etc/kubernetes/manifests/";
     private static final String API_SERVER = MANIFESTS + "kube-apiserver.yaml";
     private static final String CLIENT_CONTAINER = "get pod client -o jsonpath={..containerID}";

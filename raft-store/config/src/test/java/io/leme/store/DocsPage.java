@@ -2,6 +2,7 @@ package io.leme.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ public enum DocsPage {
     }
 
     Path path() {
-        return Path.of(System.getProperty("leme.root"), "docs/store", file);
+        return SourceTree.path("docs/store", file);
     }
 
     /// @param header the first line of a table

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
+import io.leme.fixtures.SourceTree;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
@@ -139,7 +140,7 @@ class MetricsPageTest {
     @ParameterizedTest
     @ValueSource(strings = {"prometheus/leme.rules.yml", "grafana/leme.json"})
     void theFilesOfAReleaseNameOnlyMetricsThatExist(String file) throws Exception {
-        Path share = Path.of(System.getProperty("leme.root"), "config/release/share");
+        Path share = SourceTree.path("config/release/share");
         String queries = Files.readString(share.resolve(file));
 
         assertThat(
@@ -156,10 +157,7 @@ class MetricsPageTest {
     @Test
     void theMetricsOfAFollowerAreDocumentedAndItsAlertsNameThem(@TempDir Path home)
             throws Exception {
-        Path rules =
-                Path.of(
-                        System.getProperty("leme.root"),
-                        "config/release/share/prometheus/leme.rules.yml");
+        Path rules = SourceTree.path("config/release/share/prometheus/leme.rules.yml");
         // A source of its own, because a follower's reads would be counted in the other tests.
         try (var source = RunningStore.start(home.resolve("source"), "http");
                 var follower =

@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
 import java.io.IOException;
@@ -24,7 +25,7 @@ class AdmissionPluginsPageTest {
 
     static Stream<String> rows() throws IOException {
         List<String> rows =
-                ROW.matcher(Files.readString(Path.of("../../docs/gateway/admission.md")))
+                ROW.matcher(Files.readString(SourceTree.path("docs/gateway/admission.md")))
                         .results()
                         .flatMap(row ->
                                 NAME.matcher(row.group(1))

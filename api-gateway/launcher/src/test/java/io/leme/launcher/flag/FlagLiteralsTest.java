@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.cli.CommandTree;
 import io.leme.common.cli.FlagSpec;
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,12 +32,7 @@ class FlagLiteralsTest {
             throws IOException {
         Set<String> read = new TreeSet<>();
         try (Stream<Path> files =
-                Files.walk(
-                        Path.of(
-                                System.getProperty("leme.root"),
-                                module,
-                                "src/main/java/io/leme",
-                                folder))) {
+                Files.walk(SourceTree.path(module, "src/main/java/io/leme", folder))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 LITERAL.matcher(Files.readString(file))
                         .results()

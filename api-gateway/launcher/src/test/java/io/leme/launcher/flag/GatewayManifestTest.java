@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.leme.common.process.ShutdownTimeout;
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The manifest of a gateway for Kubernetes.
 class GatewayManifestTest {
     private static final Path MANIFEST =
-            Path.of(
-                    System.getProperty("leme.root"),
-                    "config/release/share/kubernetes/gateway.yaml");
+            SourceTree.path("config/release/share/kubernetes/gateway.yaml");
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
     @TempDir Path directory;

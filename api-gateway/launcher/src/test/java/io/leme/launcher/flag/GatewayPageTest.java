@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.cli.FlagSpec;
 import io.leme.common.cli.GatewayCommands;
+import io.leme.fixtures.SourceTree;
 import io.leme.launcher.flag.UnsupportedOptions.Treatment;
 import io.leme.launcher.flag.UnsupportedOptions.UnsupportedOption;
 import java.io.IOException;
@@ -20,8 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /// The tables of options in `docs/gateway/flags.md`. `-Dleme.page.write=true` writes them.
 class GatewayPageTest {
-    private static final Path PAGE =
-            Path.of(System.getProperty("leme.root"), "docs/gateway/flags.md");
+    private static final Path PAGE = SourceTree.path("docs/gateway/flags.md");
 
     @Test
     void everyOptionIsOnThePage() throws IOException {

@@ -3,6 +3,7 @@ package io.leme.launcher.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What the JVM of a member makes of an environment that is meant for other programs.
 @Tag("process")
 class LauncherEnvironmentTest {
-    private static final Path PARTS = Path.of("../../config/launcher").toAbsolutePath();
+    private static final Path PARTS = SourceTree.path("config/launcher");
 
     @TempDir Path home;
 

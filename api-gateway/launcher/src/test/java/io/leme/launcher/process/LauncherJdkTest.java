@@ -2,6 +2,7 @@ package io.leme.launcher.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,7 +81,7 @@ class LauncherJdkTest {
                 find_jdk
                 echo "found $JAVA_HOME"
                 """;
-        String root = System.getProperty("leme.root");
+        String root = SourceTree.ROOT.toString();
         Process bash =
                 new ProcessBuilder("bash", "-euc", script, root, home.toString(), setting)
                         .directory(home.toFile())

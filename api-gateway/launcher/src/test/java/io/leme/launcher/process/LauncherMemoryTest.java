@@ -3,6 +3,7 @@ package io.leme.launcher.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// How the launcher measures and divides memory. All sizes are in MB.
 @Tag("process")
 class LauncherMemoryTest {
-    private static final Path PARTS = Path.of("../../config/launcher").toAbsolutePath();
+    private static final Path PARTS = SourceTree.path("config/launcher");
 
     @TempDir Path root;
 

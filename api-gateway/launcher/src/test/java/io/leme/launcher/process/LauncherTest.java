@@ -3,6 +3,7 @@ package io.leme.launcher.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// tree of its own, whose build has nothing to do, with the classes of this test run.
 @Tag("process")
 class LauncherTest {
-    private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
+    private static final Path REPOSITORY = SourceTree.ROOT;
     private static final String NO_DATA = " is not a data directory of 'leme up'";
 
     @TempDir Path folder;
@@ -45,7 +46,12 @@ class LauncherTest {
         // The trees share the launcher's Java, which takes seconds to compile.
         Files.createDirectories(REPOSITORY.resolve("target/launcher"));
         for (String shared :
-                List.of("target/launcher", "raft-store/common/src", "api-gateway/launcher/src")) {
+                List.of(
+                        "target/launcher",
+                        "raft-store/common/src",
+                        "api-gateway/launcher/src",
+                        "bench/src",
+                        "config/checkout/src")) {
             Files.createDirectories(tree.resolve(shared).getParent());
             Files.createSymbolicLink(tree.resolve(shared), REPOSITORY.resolve(shared));
         }

@@ -1,5 +1,6 @@
 package io.leme.launcher.process;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,14 +9,13 @@ import java.util.stream.Stream;
 
 /// The layout that `leme dist` makes, with the files of this test run.
 public final class LinkedRelease {
-    private static final Path REPOSITORY = Path.of("../..").toAbsolutePath().normalize();
 
     private LinkedRelease() {}
 
     public static Path make(Path release) throws IOException {
-        copyFolder(REPOSITORY.resolve("config/launcher"), release.resolve("lib/launcher"));
+        copyFolder(SourceTree.path("config/launcher"), release.resolve("lib/launcher"));
         Files.createDirectory(release.resolve("bin"));
-        Files.copy(REPOSITORY.resolve("leme"), release.resolve("bin/leme"));
+        Files.copy(SourceTree.path("leme"), release.resolve("bin/leme"));
         Files.createSymbolicLink(release.resolve("bin/kubectl-leme"), Path.of("leme"));
         Files.writeString(release.resolve("lib/version"), "1.2.3\n");
         Files.createSymbolicLink(

@@ -1,11 +1,9 @@
 package io.leme.launcher.process;
 
-import static java.util.Objects.requireNonNull;
-
+import io.leme.fixtures.SourceTree;
 import io.leme.launcher.process.Transcript.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -23,8 +21,7 @@ record ShownCommand(String line, List<String> output) {
 
     /// @param page path from the root of the repository
     static List<ShownCommand> allOn(String page) throws IOException {
-        Path root = Path.of(requireNonNull(System.getProperty("leme.root")));
-        return BLOCK.matcher(Files.readString(root.resolve(page)))
+        return BLOCK.matcher(Files.readString(SourceTree.path(page)))
                 .results()
                 .flatMap(block -> PROMPT.splitAsStream(block.group(1)).skip(1))
                 .map(text -> text.lines().filter(line -> !line.isBlank()).toList())

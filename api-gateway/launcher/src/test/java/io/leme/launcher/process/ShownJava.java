@@ -3,6 +3,7 @@ package io.leme.launcher.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.LemeClient;
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,7 +24,7 @@ record ShownJava(String code) {
 
     /// @param page path from the root of the repository
     static ShownJava firstOn(String page) throws IOException {
-        String text = Files.readString(Path.of(System.getProperty("leme.root"), page));
+        String text = Files.readString(SourceTree.path(page));
         return new ShownJava(BLOCK.matcher(text).results().findFirst().orElseThrow().group(1));
     }
 

@@ -17,6 +17,7 @@ import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Polling;
 import io.leme.bench.load.Target;
+import io.leme.fixtures.SourceTree;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.apply.StateRestore;
@@ -223,8 +224,7 @@ class RejoinTest {
     }
 
     private void start(int member, String clusterState) throws IOException {
-        var program =
-                ServerProgram.lemeOf(Path.of(System.getProperty("leme.root"), "leme"), List.of());
+        var program = ServerProgram.lemeOf(SourceTree.path("leme"), List.of());
         var command = new ArrayList<>(program.commandWithLibrariesIn(data.resolve("lib" + member)));
         command.addAll(flags(member));
         command.add("--initial-cluster-state=" + clusterState);

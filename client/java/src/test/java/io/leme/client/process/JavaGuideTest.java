@@ -32,6 +32,7 @@ import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchEvent;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,8 +53,7 @@ import org.junit.jupiter.api.Test;
 /// Runs the examples of `docs/store/java-client.md`.
 @Tag("process")
 final class JavaGuideTest extends SharedEtcdTestBase {
-    private static final Path ROOT = Path.of(System.getProperty("leme.root"));
-    private static final Path SOURCES = ROOT.resolve("client/java/src/test/java");
+    private static final Path SOURCES = SourceTree.path("client/java/src/test/java");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
     private final ByteSequence key = ByteSequence.utf8("key");
     private final ByteSequence value = ByteSequence.utf8("1");
@@ -67,7 +67,7 @@ final class JavaGuideTest extends SharedEtcdTestBase {
     /// The first example has a fixed address.
     @Test
     void theGuideShowsWhatRunsHere() throws IOException {
-        String guide = Files.readString(ROOT.resolve("docs/store/java-client.md"));
+        String guide = Files.readString(SourceTree.path("docs/store/java-client.md"));
         String source =
                 Files.readString(SOURCES.resolve("io/leme/client/process/JavaGuideTest.java"));
         List<String> examples =

@@ -3,6 +3,7 @@ package io.leme.test.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.leme.fixtures.SourceTree;
 import io.leme.test.BuiltLeme;
 import io.leme.test.EnableLeme;
 import io.leme.test.fault.Calm;
@@ -23,8 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Runs the examples of `docs/testing/faults.md`.
 @Tag("process")
 class FaultsGuideTest {
-    private static final Path ROOT = Path.of(System.getProperty("leme.root"));
-    private static final Path GUIDE = ROOT.resolve("docs/testing/faults.md");
+    private static final Path GUIDE = SourceTree.path("docs/testing/faults.md");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
     @BeforeAll
@@ -35,7 +35,7 @@ class FaultsGuideTest {
     @Test
     void theGuideShowsWhatRunsHere() throws IOException {
         StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.walk(ROOT.resolve("client/test/src/test/java"))) {
+        try (Stream<Path> files = Files.walk(SourceTree.path("client/test/src/test/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 sources.append(code(Files.readString(file)));
             }

@@ -2,6 +2,7 @@ package io.leme.common.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /// A checkout answers `--help` from a file, so that help needs no JDK.
 class HelpFileTest {
-    private static final Path FILE =
-            Path.of(System.getProperty("leme.root"), "config/launcher/help.txt");
+    private static final Path FILE = SourceTree.path("config/launcher/help.txt");
 
     @Test
     void theFileHasTheHelpOfEachCommand() throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.Programs;
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,9 +22,7 @@ import org.yaml.snakeyaml.Yaml;
 @Tag("process")
 class AlertRulesTest {
     private static final Path RULES =
-            Path.of(
-                    System.getProperty("leme.root"),
-                    "config/release/share/prometheus/leme.rules.yml");
+            SourceTree.path("config/release/share/prometheus/leme.rules.yml");
 
     private record Situation(List<String> alerts, List<String> series) {}
 

@@ -2,6 +2,7 @@ package io.leme.store.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import io.leme.store.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SoleWriterSettingsTest {
-    private static final Path ROOT = Path.of(System.getProperty("leme.root"));
     private static final Pattern SETTING =
             Pattern.compile("(?:--|ETCD_)([\\w-]+)(?:[= ]|: )([^\\s-]\\S*)");
 
@@ -93,8 +93,8 @@ class SoleWriterSettingsTest {
     }
 
     private static List<Path> shippedFiles() throws IOException {
-        try (Stream<Path> share = Files.walk(ROOT.resolve("config/release/share"));
-                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+        try (Stream<Path> share = Files.walk(SourceTree.path("config/release/share"));
+                Stream<Path> docs = Files.walk(SourceTree.path("docs"))) {
             return Stream.concat(
                             share.filter(Files::isRegularFile),
                             docs.filter(file -> file.toString().endsWith(".md")))

@@ -2,6 +2,7 @@ package io.leme.store.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import io.leme.store.config.MemberSettings.Security;
 import io.leme.store.config.StoreSettings.Request;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /// The manifest of a store, with its pods' arguments and variables as kubelet makes them.
 class StoreManifestTest {
     private static final Path MANIFEST =
-            Path.of(System.getProperty("leme.root"), "config/release/share/kubernetes/store.yaml");
+            SourceTree.path("config/release/share/kubernetes/store.yaml");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\((\\w+)\\)");
 
     /// In the place of the mounted Secret.

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.leme.fixtures.SourceTree;
 import io.leme.store.MetricNames;
 import io.leme.store.RunningStore;
 import io.leme.store.apply.Applier;
@@ -142,7 +143,7 @@ final class MemberArchiveTest {
     }
 
     private static void theReleaseNamesOnlyMetricsOf(RunningStore store) throws Exception {
-        Path share = Path.of(System.getProperty("leme.root"), "config/release/share");
+        Path share = SourceTree.path("config/release/share");
         for (String file : List.of("prometheus/leme.rules.yml", "grafana/leme.json")) {
             assertThat(
                             Pattern.compile("leme_archive_\\w+")

@@ -2,6 +2,7 @@ package io.leme.store.transcript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import java.io.IOException;
@@ -17,9 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class TranscriptTest {
     private static final Path TRANSCRIPTS =
-            Path.of(
-                    System.getProperty("leme.root"),
-                    "raft-store/state/src/test/resources/transcripts");
+            SourceTree.path("raft-store/state/src/test/resources/transcripts");
 
     /// Told by the hub's own interpreter, in package `watch`.
     private static final Path WATCH_STORIES = TRANSCRIPTS.resolve("watch");

@@ -2,6 +2,7 @@ package io.leme.store.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 /// `-Dleme.transcripts=rewrite` to write down what comes out instead, for review as a diff.
 class WatchTranscriptTest {
     private static final Path STORIES =
-            Path.of(
-                    System.getProperty("leme.root"),
-                    "raft-store/state/src/test/resources/transcripts/watch");
+            SourceTree.path("raft-store/state/src/test/resources/transcripts/watch");
 
     @TestFactory
     Stream<DynamicTest> everyStoryComesOutAsWritten() throws IOException {

@@ -3,6 +3,7 @@ package io.leme.launcher.flag.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.fixtures.SourceTree;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.flag.release.FeatureGatesFlag.GateSupport;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -12,7 +13,6 @@ import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.machinery.meta.release.RuntimeConfig;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -100,9 +100,7 @@ class ReleaseFlagsTest {
 
     @Test
     void theDocsNameEachGateThatWorks() throws IOException {
-        String page =
-                Files.readString(
-                        Path.of(System.getProperty("leme.root"), "docs/gateway/versions.md"));
+        String page = Files.readString(SourceTree.path("docs/gateway/versions.md"));
 
         assertThat(GateSupport.load(Features.STANDARD))
                 .allSatisfy((gate, support) -> {

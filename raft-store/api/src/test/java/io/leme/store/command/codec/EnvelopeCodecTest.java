@@ -3,6 +3,7 @@ package io.leme.store.command.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.fixtures.SourceTree;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
@@ -25,9 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class EnvelopeCodecTest {
     private static final Path GOLDEN =
-            Path.of(
-                    System.getProperty("leme.root"),
-                    "raft-store/api/src/test/resources/golden/command");
+            SourceTree.path("raft-store/api/src/test/resources/golden/command");
 
     static Stream<String> samples() {
         return Samples.all().keySet().stream();

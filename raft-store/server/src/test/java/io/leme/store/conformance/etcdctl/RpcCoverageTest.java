@@ -3,6 +3,7 @@ package io.leme.store.conformance.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.MethodDescriptor;
+import io.leme.fixtures.SourceTree;
 import io.leme.store.conformance.process.EtcdServices;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,8 +85,7 @@ class RpcCoverageTest {
     /// What the sources of the differential tests call.
     private static Set<String> called() throws IOException {
         Path sources =
-                Path.of(
-                        System.getProperty("leme.root"),
+                SourceTree.path(
                         "raft-store/server/src/test/java/io/leme/store/conformance/differential");
         var names = new TreeSet<String>();
         try (Stream<Path> files = Files.walk(sources).filter(Files::isRegularFile)) {

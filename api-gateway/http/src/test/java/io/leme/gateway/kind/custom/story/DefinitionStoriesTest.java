@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.fixtures.SourceTree;
 import io.leme.machinery.codec.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,7 +38,7 @@ class DefinitionStoriesTest {
             Path.of(
                     System.getProperty(
                             "leme.stories",
-                            System.getProperty("leme.root")
+                            SourceTree.ROOT
                                     + "/api-gateway/http/src/test/resources"
                                     + "/io/leme/gateway/kind/custom/story"));
     private static final String SUFFIX = ".jsonl.gz";
