@@ -7,6 +7,7 @@
   <allow pkg="java"/>
   <allow pkg="javax.tools"/>
   <allow pkg="com.sun.management"/>
+  <allow pkg="io.netty"/>
   <allow pkg="net.bytebuddy.agent"/>
   <allow pkg="org.jetbrains.kotlinx.lincheck"/>
   <allow pkg="org.jetbrains.lincheck"/>
