@@ -20,6 +20,14 @@
   <allow pkg="com.google.protobuf"/>
   <allow pkg="ch.qos.logback"/>
 
+  <!-- The script compiles it without Maven. -->
+  <subpackage name="command" strategyOnMismatch="disallowed">
+    <allow pkg="java"/>
+    <allow pkg="io.leme.common.cli"/>
+    <allow pkg="io.leme.launcher.command"/>
+    <allow class="org.jspecify.annotations.NullMarked"/>
+  </subpackage>
+
   <subpackage name="micro">
     <allow pkg="com.sun.management"/>
     <allow pkg="org.apache.ratis"/>

@@ -9,6 +9,7 @@
   <allow pkg="org.w3c.dom"/>
   <allow pkg="org.xml.sax"/>
   <allow pkg="io.leme.common.cli"/>
+  <allow pkg="io.leme.bench.command"/>
   <allow pkg="io.leme.checkout"/>
   <allow class="org.jspecify.annotations.NullMarked"/>
 </import-control>

@@ -21,6 +21,7 @@
   <allow class="io.leme.gateway.server.AdvertisedAddress"/>
   <allow pkg="io.leme.controllers.config"/>
   <allow pkg="io.leme.simulation.config"/>
+  <allow pkg="io.leme.launcher.command"/>
   <allow pkg="io.leme.launcher.flag"/>
   <allow pkg="io.leme" local-only="true"/>
   <allow pkg="ch.qos.logback" local-only="true"/>
@@ -47,6 +48,13 @@
     <subpackage name="console">
       <allow pkg="io.leme.gateway.http"/>
     </subpackage>
+  </subpackage>
+
+  <!-- The script compiles it without Maven. -->
+  <subpackage name="command" strategyOnMismatch="disallowed">
+    <allow pkg="java"/>
+    <allow pkg="io.leme.common.cli"/>
+    <allow class="org.jspecify.annotations.NullMarked"/>
   </subpackage>
 
   <subpackage name="machine">

@@ -24,7 +24,8 @@
   <dependencies>
     <dependency>
       <groupId>io.leme</groupId>
-      <artifactId>leme-common</artifactId>
+      <artifactId>leme-bench</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>

@@ -1,14 +1,13 @@
 # shellcheck shell=bash
 # Leme in its source tree. Detects what is stale without a JVM; io.leme.checkout builds and trains it.
-version=$(sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$home/pom.xml") tool=$home/target/launcher
+version=$(sed -n 2p "$parts/help.txt") tool=$home/target/launcher
 
 # These take a program: raft-store, api-gateway or bench.
 target_of() {
   local module=${1/api-gateway/api-gateway/launcher}
   printf '%s' "$home/${module/raft-store/raft-store/server}/target"
 }
-jar_of() { printf '%s' "$(target_of "$1")/leme-${1/api-gateway/gateway-launcher}-$version.jar"; }
-class_path_of() { printf '%s' "$(jar_of "$1"):$home/raft-store/server/target/bouncycastle.jar:$(<"$(target_of "$1")/classpath")"; }
+class_path_of() { printf '%s' "$(<"$(target_of "$1")/leme-built")"; }
 cache_of() { printf '%s' "$(target_of "$1")/leme$variant.aot"; }
 native_folder() { ! has_cache "$1" || printf '%s' "$(target_of "$1")/native"; }
 
@@ -22,12 +21,12 @@ has_cache() {
 
 # No source changed after the last good build began, and the jars are in this tree, which may have moved.
 is_built() {
-  local target sources=("$home"/{pom.xml,.mvn,raft-store/pom.xml} "$home"/{raft-store/*,client/wire}/{pom.xml,src/main})
+  local stamp jar jars sources=("$home"/{pom.xml,.mvn,raft-store/pom.xml} "$home"/{raft-store/*,client/wire}/{pom.xml,src/main})
   [[ $1 == raft-store ]] || sources+=("$home"/{"$1",api-gateway,api-gateway/*,client/java}/{pom.xml,src/main,src/build})
-  target=$(target_of "$1") && [[ -e $target/leme-built && -s $target/classpath ]] || return 1
-  [[ :$(<"$target/classpath") == *":$home/client/wire/target/"* && -s $(jar_of "$1") ]] || return 1
-  [[ -s $home/raft-store/server/target/bouncycastle.jar ]] || return 1
-  [[ -z $(find "${sources[@]}" -newer "$target/leme-built" 2>/dev/null) ]]
+  stamp=$(target_of "$1")/leme-built && [[ -e $stamp && $(<"$stamp") == *":$home/client/wire/target/"* ]] || return 1
+  IFS=: read -ra jars <<<"$(<"$stamp")"
+  for jar in "${jars[@]}"; do [[ -s $jar ]] || return 1; done
+  [[ -z $(find "${sources[@]}" -newer "$stamp" 2>/dev/null) ]]
 }
 
 # prepare PROGRAM: builds it, and trains the caches that `build` or a benchmark needs. For `all`, Java decides what is stale.
@@ -78,10 +77,11 @@ step() { await '' exec_tool "$1" || exit $(($? == 64 ? 0 : $?)); }
 # exec_tool PROPERTY: becomes CheckoutMain. Plain javac compiles it, because it is what runs Maven.
 exec_tool() {
   local common=$home/raft-store/common/src/main/java/io/leme/common
-  local sources=({"$home"/config/checkout/src/main/java/io/leme/checkout,"$common"/cli}/[[:upper:]]*.java
+  local sources=("$home"/config/checkout/src/main/java/io/leme/checkout/[[:upper:]]*.java
+    {"$common"/cli,"$home"/{api-gateway/launcher,bench}/src/main/java/io/leme/*/command}/[[:upper:]]*.java
     "$common"/syntax/Go{Boolean,Duration}.java)
   has_tool || exclusively "$tool/lock" compile_tool
-  exec "$JAVA_HOME/bin/java" "@$parts/terminal.options" -Dleme.checkout=true "-Dleme.root=$home" "-Dleme.version=$version" \
+  exec "$JAVA_HOME/bin/java" "@$parts/terminal.options" "-Dleme.checkout=$home" "-Dleme.version=$version" \
     "-Dleme.program=$program" ${1:+"$1"} -cp "$tool" io.leme.checkout.CheckoutMain "${typed[@]}"
 }
 has_tool() { [[ -z $(find "${sources[@]}" -newer "$tool/compiled" 2>&1) ]]; }

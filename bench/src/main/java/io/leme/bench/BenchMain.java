@@ -2,7 +2,7 @@ package io.leme.bench;
 
 import io.leme.bench.ceiling.CeilingMain;
 import io.leme.bench.cluster.ClusterCertificates;
-import io.leme.common.cli.BenchCommands;
+import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import java.nio.file.Path;
 import java.util.List;

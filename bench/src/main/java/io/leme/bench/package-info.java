@@ -1,4 +1,4 @@
-/// The commands of `leme bench`. Their flags are declared in `io.leme.common.cli.BenchCommands`.
+/// The commands of `leme bench`. Their flags are declared in `io.leme.bench.command.BenchCommands`.
 ///
 /// The benchmarks share five packages: `cluster` starts and observes servers, `load` paces and
 /// measures requests, `http` is the client for API servers, `body` creates request bodies, and

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.cluster.ServerSource;
-import io.leme.common.cli.BenchCommands;
+import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.leme.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.common.cli.BenchCommands;
+import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import java.util.List;

@@ -2,13 +2,13 @@ package io.leme.launcher;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
-import io.leme.common.cli.GatewayCommands;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
 import io.leme.launcher.cli.UpCommand;
+import io.leme.launcher.command.GatewayCommands;
 import io.leme.store.base.StoreBudget;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.leme.bench.ceiling;
 
-import io.leme.common.cli.BenchCommands;
+import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import java.io.IOException;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.leme.bench.stages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.common.cli.BenchCommands;
+import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import java.nio.file.Path;
 import java.time.Duration;

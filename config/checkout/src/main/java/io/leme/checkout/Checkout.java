@@ -9,9 +9,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
+import javax.xml.parsers.ParserConfigurationException;
+import org.w3c.dom.Document;
+import org.w3c.dom.NodeList;
+import org.xml.sax.SAXException;
 
 /// The source tree: its modules, its build output, and the processes that run in it.
 final class Checkout {
@@ -27,16 +31,24 @@ final class Checkout {
     final List<String> modules;
 
     Checkout(Path root) throws IOException {
-        String pom = Files.readString(root.resolve("pom.xml"));
+        Document pom;
+        try {
+            var parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
+            pom = parser.parse(root.resolve("pom.xml").toFile());
+        } catch (ParserConfigurationException | SAXException invalid) {
+            throw new IOException("pom.xml is invalid: " + invalid.getMessage(), invalid);
+        }
         this.root = root;
         this.version = elements(pom, "revision").getFirst();
         this.releaseTime = elements(pom, "project.build.outputTimestamp").getFirst();
         this.modules = elements(pom, "module");
     }
 
-    private static List<String> elements(String pom, String name) {
-        Matcher element = Pattern.compile("<" + name + ">([^<]+)").matcher(pom);
-        return element.results().map(found -> found.group(1)).toList();
+    private static List<String> elements(Document pom, String name) {
+        NodeList found = pom.getElementsByTagName(name);
+        return IntStream.range(0, found.getLength())
+                .mapToObj(i -> found.item(i).getTextContent().strip())
+                .toList();
     }
 
     Path path(String name) {

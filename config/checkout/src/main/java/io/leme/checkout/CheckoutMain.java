@@ -2,9 +2,8 @@ package io.leme.checkout;
 
 import static io.leme.checkout.Checkout.say;
 
+import io.leme.bench.command.HelpMain;
 import io.leme.common.cli.CommandLine;
-import io.leme.common.cli.CommandTree;
-import io.leme.common.cli.HelpMain;
 import io.leme.common.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,18 +58,19 @@ public final class CheckoutMain {
     private static int run(List<String> words) throws IOException, InterruptedException {
         String program = System.getProperty("leme.build");
         String cache = System.getProperty("leme.train");
-        OptionalInt answer = HelpMain.answer(words);
+        var checkout = new Checkout(Path.of(System.getProperty("leme.checkout")));
+        OptionalInt answer =
+                HelpMain.pluginOr(CheckoutCommands.TREE).answer(words, System.out, System.err);
         if (answer.isPresent()) {
             boolean isStep = program != null || cache != null;
             return isStep && answer.getAsInt() == 0 ? HELP_PRINTED : answer.getAsInt();
         }
-        var checkout = new Checkout(Path.of(System.getProperty("leme.root")));
         if (program != null) {
             new IncrementalBuild(checkout).program(program);
         } else if (cache != null) {
             CacheTraining.inCheckout(checkout, cache);
         } else {
-            CommandLine line = CommandLine.parse(CommandTree.ROOT, words).check();
+            CommandLine line = CommandLine.parse(CheckoutCommands.ROOT, words).check();
             switch (line.command().name()) {
                 case "test" -> {
                     return new TestCommand(checkout, line).run();

@@ -1,10 +1,12 @@
 package io.leme.checkout;
 
 import static io.leme.checkout.Checkout.say;
+import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -12,7 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Builds what a command needs, unless no source has changed. A stamp file has the time at which
-/// the last successful build began. The script checks the stamps of programs too, to save a JVM.
+/// the last successful build began. A program's stamp holds its class path. The script checks it
+/// too, to save a JVM.
 record IncrementalBuild(Checkout checkout) {
     private static final String STAMP = "leme-built";
     private static final String SERVERS_ONLY = "-Dleme.servers-only";
@@ -66,7 +69,7 @@ record IncrementalBuild(Checkout checkout) {
 
     private boolean isBuilt(String name) throws IOException {
         for (String program : programs(name)) {
-            List<Path> jars = checkout.classPath(program);
+            List<Path> jars = Checkout.entries(checkout.output(program, STAMP));
             // The class paths of a tree that was copied still name the original.
             if (jars.stream().noneMatch(jar -> jar.startsWith(checkout.path("client/wire")))
                     || jars.stream().anyMatch(jar -> jar.toFile().length() == 0)) {
@@ -113,6 +116,17 @@ record IncrementalBuild(Checkout checkout) {
         return stamps;
     }
 
+    private String textOf(Path stamp) throws IOException {
+        for (String program : Checkout.PROGRAMS) {
+            if (stamp.equals(checkout.output(program, STAMP))) {
+                return checkout.classPath(program).stream()
+                        .map(Path::toString)
+                        .collect(joining(":"));
+            }
+        }
+        return checkout.root.toString();
+    }
+
     private Path testStamp(String module) {
         return checkout.path(module + "/target/" + STAMP + "-tests");
     }
@@ -127,8 +141,10 @@ record IncrementalBuild(Checkout checkout) {
         maven.await();
         for (Path stamp : stamps) {
             Files.createDirectories(stamp.getParent());
-            Files.writeString(stamp, checkout.root.toString());
-            Files.setLastModifiedTime(stamp, Files.getLastModifiedTime(begun));
+            // Other processes read a stamp without the lock.
+            Path next = Files.writeString(Path.of(stamp + ".next"), textOf(stamp));
+            Files.setLastModifiedTime(next, Files.getLastModifiedTime(begun));
+            Files.move(next, stamp, StandardCopyOption.ATOMIC_MOVE);
         }
         say("built in " + maven.seconds() + " s");
     }

@@ -3,7 +3,7 @@ package io.leme.checkout;
 import static io.leme.checkout.Checkout.say;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.leme.common.cli.CommandTree;
+import io.leme.bench.command.HelpMain;
 import io.leme.common.cli.ShellCompletion;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -117,7 +117,7 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
             Path file =
                     tree.resolve(
                             "share/completion", shell.equals("zsh") ? "_leme" : "leme." + shell);
-            Files.writeString(file, ShellCompletion.script(shell, CommandTree.RELEASE));
+            Files.writeString(file, ShellCompletion.script(shell, HelpMain.RELEASE.root()));
         }
         // The class path already has BouncyCastle as one jar without signatures.
         var jars = new ArrayList<>(checkout.classPath("bench"));

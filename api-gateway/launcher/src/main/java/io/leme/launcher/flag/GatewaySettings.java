@@ -1,7 +1,6 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
-import io.leme.common.cli.GatewayCommands;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.FrontProxySettings;
@@ -10,6 +9,7 @@ import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
+import io.leme.launcher.command.GatewayCommands;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;

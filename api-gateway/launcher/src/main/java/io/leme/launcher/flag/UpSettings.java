@@ -1,7 +1,6 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
-import io.leme.common.cli.GatewayCommands;
 import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
@@ -9,6 +8,7 @@ import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.server.AdvertisedAddress;
+import io.leme.launcher.command.GatewayCommands;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;

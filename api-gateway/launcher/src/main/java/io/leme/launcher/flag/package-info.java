@@ -1,5 +1,5 @@
 /// Converts the flags of `leme up` and `leme gateway` to settings, and defines the layout of the
-/// data directory. [io.leme.common.cli.GatewayCommands] declares the flags.
+/// data directory. [io.leme.launcher.command.GatewayCommands] declares the flags.
 ///
 /// All problems of a command line are reported together, and no settings are returned then. Paths
 /// in settings are absolute. This package opens no port and generates no key.

@@ -1,10 +1,10 @@
 package io.leme.launcher.terminal;
 
-import io.leme.common.cli.AdminCommands;
-import io.leme.common.cli.ClientCommands;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
 import io.leme.common.cli.UsageException;
+import io.leme.launcher.command.AdminCommands;
+import io.leme.launcher.command.ClientCommands;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.status.StatusCommand;
 import io.leme.launcher.terminal.text.Output;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.cli.CommandLine;
-import io.leme.common.cli.GatewayCommands;
 import io.leme.common.cli.UsageException;
+import io.leme.launcher.command.GatewayCommands;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;

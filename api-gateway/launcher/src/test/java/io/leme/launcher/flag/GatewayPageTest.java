@@ -3,8 +3,8 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.cli.FlagSpec;
-import io.leme.common.cli.GatewayCommands;
 import io.leme.fixtures.SourceTree;
+import io.leme.launcher.command.GatewayCommands;
 import io.leme.launcher.flag.UnsupportedOptions.Treatment;
 import io.leme.launcher.flag.UnsupportedOptions.UnsupportedOption;
 import java.io.IOException;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.leme.common.cli.CommandLine;
-import io.leme.common.cli.GatewayCommands;
 import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.NotifySocket;
 import io.leme.fixtures.Programs;
@@ -14,6 +13,7 @@ import io.leme.launcher.LemeMain;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
 import io.leme.launcher.cli.UpCommand;
+import io.leme.launcher.command.GatewayCommands;
 import io.leme.launcher.flag.UpSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.leme.launcher.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.common.cli.ClientCommands;
 import io.leme.common.cli.CommandLine;
+import io.leme.launcher.command.ClientCommands;
 import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Output;

@@ -23,12 +23,14 @@ final class CommandHelp {
     /// @param program `leme` or `kubectl leme`
     static String text(String program, CommandSpec command, boolean all) {
         var help = new CommandHelp(program, command, all);
-        if (command.name().isEmpty()) {
-            help.overview();
-        } else {
-            help.introduction();
-            help.flags();
-        }
+        help.introduction();
+        help.flags();
+        return help.text.toString();
+    }
+
+    static String overview(CommandTree tree, boolean all) {
+        var help = new CommandHelp(tree.program(), tree.root(), all);
+        help.tasks(tree.tasks());
         return help.text.toString();
     }
 
@@ -40,15 +42,12 @@ final class CommandHelp {
     }
 
     /// The short form fits a terminal of 24 lines.
-    private void overview() {
+    private void tasks(List<CommandTree.Task> tasks) {
         line("Usage: " + program + " COMMAND [flags]");
         line(command.summary());
-        for (CommandTree.Task task : CommandTree.TASKS) {
-            List<CommandSpec> listed =
-                    command.visibleSubcommands().stream()
-                            .filter(task.commands()::contains)
-                            .toList();
-            if (!all && !listed.isEmpty() && task.isMinor()) {
+        for (CommandTree.Task task : tasks) {
+            List<CommandSpec> listed = task.commands();
+            if (!all && task.isMinor()) {
                 line(
                         task.title()
                                 + ": "

@@ -126,9 +126,13 @@ public final class CommandLine {
         return parsed.unknownCommand;
     }
 
+    boolean asksForHelp() {
+        return !hasUnknownCommand() && (isGiven("--help") || isGiven("--help-all"));
+    }
+
     /// The help that was requested, if any. It takes precedence over invalid flags.
     public Optional<String> help(String program) {
-        return !hasUnknownCommand() && (isGiven("--help") || isGiven("--help-all"))
+        return asksForHelp()
                 ? Optional.of(CommandHelp.text(program, command(), isGiven("--help-all")))
                 : Optional.empty();
     }

@@ -59,7 +59,7 @@ public record CommandSpec(
         return flags;
     }
 
-    List<FlagSpec> visibleFlags() {
+    public List<FlagSpec> visibleFlags() {
         return flags().stream()
                 .filter(flag -> flag.visibility() != FlagSpec.Visibility.HIDDEN)
                 .toList();
@@ -70,7 +70,7 @@ public record CommandSpec(
     }
 
     /// This command and all visible commands below it.
-    Stream<CommandSpec> tree() {
+    public Stream<CommandSpec> tree() {
         return Stream.concat(
                 Stream.of(this), visibleSubcommands().stream().flatMap(CommandSpec::tree));
     }
@@ -81,7 +81,7 @@ public record CommandSpec(
                 .toList();
     }
 
-    List<String> examples() {
+    public List<String> examples() {
         return Stream.of(lines())
                 .filter(line -> line.startsWith("$ "))
                 .map(line -> line.substring(2))

@@ -1,37 +1,16 @@
 package io.leme.common.cli;
 
+import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-/// All commands of `leme`, grouped by task.
-public final class CommandTree {
-    private static final CommandSpec VERSION =
-            new CommandSpec(
-                    "version",
-                    "Print the version",
-                    """
-                    $ leme version
-                    """);
-
-    private static final CommandSpec HELP =
-            new CommandSpec(
-                    "help [COMMAND...]",
-                    "Show the help of a command",
-                    """
-                    $ leme help snapshot restore
-                    """);
-
-    private static final CommandSpec COMPLETION =
-            new CommandSpec(
-                    "completion {bash|zsh|fish}",
-                    "Print a completion script for bash, zsh or fish",
-                    """
-                    $ eval "$(leme completion bash)"
-                    $ leme completion zsh > "${fpath[1]}/_leme"
-                    $ leme completion fish > ~/.config/fish/completions/leme.fish
-                    """);
-
+/// The commands of a program, grouped by task.
+///
+/// @param program `leme` or `kubectl leme`
+public record CommandTree(String program, List<Task> tasks) {
     private static final String VARIABLES =
             """
             Environment variables:
@@ -42,58 +21,64 @@ public final class CommandTree {
             LEME_FETCH_JDK=off    In a checkout: never download a JDK
             """;
 
-    static final List<Task> TASKS =
-            List.of(
-                    new Task(
-                            "Run a cluster",
-                            List.of(
-                                    GatewayCommands.UP,
-                                    GatewayCommands.ENV,
-                                    StoreCommands.STORE,
-                                    GatewayCommands.GATEWAY)),
-                    new Task("Inspect a cluster and undo changes", ClientCommands.INSPECTING),
-                    new Task(
-                            "Back up, migrate and measure",
-                            List.of(
-                                    StoreCommands.SNAPSHOT,
-                                    StoreCommands.IMPORT,
-                                    StoreCommands.PROMOTE,
-                                    BenchCommands.BENCH)),
-                    new Task(
-                            "Machines, credentials and keys",
-                            Stream.concat(
-                                            AdminCommands.ALL.stream(),
-                                            ClientCommands.ON_KEYS.stream())
-                                    .toList()),
-                    new Task("Other commands", List.of(COMPLETION, VERSION, HELP)),
-                    new Task("In this checkout", CheckoutCommands.ALL));
+    /// @param isMinor whether the short help lists only the names of its commands
+    public record Task(String title, boolean isMinor, List<CommandSpec> commands) {}
 
-    /// All commands, as in a checkout.
-    public static final CommandSpec ROOT = root(_ -> true);
-
-    public static final CommandSpec RELEASE = root(each -> !CheckoutCommands.ALL.contains(each));
-
-    /// The commands of `kubectl leme`.
-    public static final CommandSpec PLUGIN =
-            root(each ->
-                    ClientCommands.ALL.contains(each) || List.of(VERSION, HELP).contains(each));
-
-    record Task(String title, List<CommandSpec> commands) {
-        /// Whether the short help lists only the names of its commands.
-        boolean isMinor() {
-            return commands.contains(HELP)
-                    || commands.containsAll(AdminCommands.ALL)
-                    || commands.equals(CheckoutCommands.ALL);
-        }
+    public CommandTree with(Task task) {
+        return new CommandTree(program, Stream.concat(tasks.stream(), Stream.of(task)).toList());
     }
 
-    private CommandTree() {}
-
-    private static CommandSpec root(Predicate<CommandSpec> included) {
+    public CommandSpec root() {
         return new CommandSpec(
                 "",
                 "Leme is an etcd-compatible store and a Kubernetes API server.",
                 VARIABLES,
-                TASKS.stream().flatMap(task -> task.commands().stream()).filter(included).toList());
+                tasks.stream().flatMap(task -> task.commands().stream()).toList());
+    }
+
+    /// Answers what needs only the declarations: help, version, completion and unknown commands.
+    ///
+    /// @return the exit code; empty if the words name a command that has to be run
+    public OptionalInt answer(List<String> typed, PrintStream out, PrintStream err) {
+        CommandSpec root = root();
+        List<String> words = new ArrayList<>(typed.isEmpty() ? List.of("help") : typed);
+        if (words.getFirst().equals("help")) {
+            words.removeFirst();
+            words.addFirst("--help");
+        } else if (words.getFirst().equals("--version")) {
+            words.set(0, "version");
+        }
+        if (words.size() > 1 && words.get(1).startsWith("@")) {
+            // The command itself reads this file, which may hold a subcommand.
+            words.subList(1, words.size()).clear();
+        }
+        CommandLine line = CommandLine.parse(root, words);
+        try {
+            Optional<String> text =
+                    line.asksForHelp() && line.command().equals(root)
+                            ? Optional.of(CommandHelp.overview(this, line.isGiven("--help-all")))
+                            : line.help(program).or(() -> builtIn(line, root));
+            text.ifPresent(out::print);
+            return text.isPresent() ? OptionalInt.of(0) : OptionalInt.empty();
+        } catch (UsageException invalid) {
+            err.println(invalid.report(line.name(program)));
+            return OptionalInt.of(line.command().equals(root) ? 1 : UsageException.EXIT_CODE);
+        }
+    }
+
+    private static Optional<String> builtIn(CommandLine line, CommandSpec root) {
+        // A mistyped flag of `up` is reported before a checkout is built. Most other commands
+        // accept flags that the tree does not declare.
+        if (line.command().equals(root)
+                || line.command().name().equals("up")
+                || line.hasUnknownCommand()) {
+            line.check();
+        }
+        return switch (line.command().name()) {
+            case "version" -> Optional.of(CommandHelp.version());
+            case "completion" ->
+                    Optional.of(ShellCompletion.script(line.check().operands().getFirst(), root));
+            default -> Optional.empty();
+        };
     }
 }

@@ -3,7 +3,7 @@ package io.leme.common.cli;
 /// The declarations of `leme store`, `leme snapshot` and `leme import`. Names and defaults are
 /// those of etcd, etcdctl and etcdutl.
 public final class StoreCommands {
-    static final String ARCHIVE =
+    public static final String ARCHIVE =
             """
             # Continuous archive
             * --archive-url --archive URL
@@ -13,7 +13,7 @@ public final class StoreCommands {
             --archive-key-file FILE  Keys that encrypt the archive.
             """;
 
-    static final String SOURCE =
+    public static final String SOURCE =
             """
             # Following another cluster
             * --follow URLS  Client URLs of an etcd or a Leme, of which to keep an exact copy.
@@ -32,14 +32,14 @@ public final class StoreCommands {
             --follow-view  As in 'leme up': copy no users, and read without asking the source.
             """;
 
-    static final String TESTING =
+    public static final String TESTING =
             """
             # Testing
             * --in-memory  Keep the data in memory instead of --data-dir, and delete it on exit.
             --exit-on-stdin-close  Exit when standard input closes, as when the parent process dies.
             """;
 
-    static final String ENDPOINTS =
+    public static final String ENDPOINTS =
             """
             # Connection to the store (also read from ETCDCTL_ENDPOINTS and so on)
             * --endpoints --endpoint URLS  Client URLs of the store.

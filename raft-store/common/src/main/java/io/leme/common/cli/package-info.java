@@ -1,9 +1,8 @@
-/// The command tree of `leme`, its parser, and the help and shell completion that are generated
-/// from it.
+/// The parser of the command line, and the help and shell completion that are generated from
+/// declarations. Those of the store are here, because the gateway's commands share their flags.
 ///
-/// [io.leme.common.cli.CommandTree] declares every command and flag. The module that implements a
-/// command reads the values from a [io.leme.common.cli.CommandLine]. A released name is never
-/// removed; it becomes a hidden alias.
+/// The module that implements a command reads the values from a [io.leme.common.cli.CommandLine]. A
+/// released name is never removed; it becomes a hidden alias.
 ///
 /// This package depends only on the JDK and `syntax`, so that a checkout can compile it without
 /// Maven. It uses no reflection, which would slow down the start of a server.

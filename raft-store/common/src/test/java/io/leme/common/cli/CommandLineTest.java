@@ -15,6 +15,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CommandLineTest {
+    private static final String FLAGS =
+            """
+            --secure-port --gateway-port --port N  Port.
+            --nodes N  Count.
+            --data-dir DIR  Folder.
+            --proxy  Switch.
+            --dry-run  Switch.
+            -y --yes  Switch.
+            -A --all-namespaces  Switch.
+            -n --namespace NAME  Name.
+            -l --selector LABELS  Labels.
+            """;
+    private static final CommandSpec ROOT =
+            new CommandSpec(
+                    "",
+                    "",
+                    "",
+                    StoreCommands.STORE,
+                    StoreCommands.SNAPSHOT,
+                    StoreCommands.IMPORT,
+                    new CommandSpec("up", "A server", FLAGS + "-v --v N  Level."),
+                    new CommandSpec("undo [NAME...]", "A client", FLAGS));
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -24,11 +47,11 @@ class CommandLineTest {
                 "store --name=|--name[] []",
                 "store -- -name --name|--name[--name] []",
                 "store --auto-tls=false -auto-tls|--auto-tls[false, true] []",
-                "gateway -v4 -v=5 -v 6 --v 7|--v[4, 5, 6, 7] []",
+                "up -v4 -v=5 -v 6 --v 7|--v[4, 5, 6, 7] []",
                 "up --gateway-port 1|--secure-port[1] []",
                 "undo a -ynweb b|--yes[true] --namespace[web] [a, b]",
                 "undo -Ay=false|--all-namespaces[true] --yes[false] []",
-                "get -lapp=web -- -A|--selector[app=web] [-A]",
+                "undo -lapp=web -- -A|--selector[app=web] [-A]",
                 "snapshot status -w json -|--output[json] [-]"
             })
     void readsTheSyntaxOfGo(String words, String expected) {
@@ -93,6 +116,6 @@ class CommandLineTest {
     }
 
     private static CommandLine parse(String words) {
-        return CommandLine.parse(CommandTree.ROOT, List.of(words.split(" ")));
+        return CommandLine.parse(ROOT, List.of(words.split(" ")));
     }
 }

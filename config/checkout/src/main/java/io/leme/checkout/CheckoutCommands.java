@@ -1,10 +1,14 @@
-package io.leme.common.cli;
+package io.leme.checkout;
 
+import io.leme.bench.command.HelpMain;
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.CommandTree;
+import io.leme.common.cli.CommandTree.Task;
 import java.util.List;
 
 /// The declarations of the commands that exist only in a checkout.
-public final class CheckoutCommands {
-    public static final List<CommandSpec> ALL =
+final class CheckoutCommands {
+    private static final List<CommandSpec> ALL =
             List.of(
                     new CommandSpec(
                             "test [NAME...] [-FLAG...]",
@@ -15,7 +19,7 @@ public final class CheckoutCommands {
                             target/test-results. NAME is a folder of modules, or a CLASS or
                             CLASS#METHOD of any tier; only the modules that it needs are built.
                             Set a system property with -Dleme.NAME=VALUE. With any other flag,
-                            such as -pl or -Dtest, Maven runs all tiers and receives the flags.
+                            such as -pl or -Dtest, Maven runs the tests and receives the flags.
                             $ leme test raft-store/state
                             $ leme test 'Watch*Test'
                             --all  Also run slow tests, and those that start servers, clusters or
@@ -23,7 +27,8 @@ public final class CheckoutCommands {
                             --rest  Run only the tests that --all adds.
                             --quick  Skip the stories.
                             --without TAG  Skip the tests with this tag.
-                            --coverage  Report line and branch coverage.
+                            --coverage  Run the tests with Maven, and write JaCoCo's reports to
+                                target/site/jacoco of each module.
                             """),
                     new CommandSpec(
                             "check [FOLDER...]",
@@ -101,6 +106,9 @@ public final class CheckoutCommands {
                             LEME_FETCH_JDK=off.
                             $ leme jdk
                             """));
+
+    static final CommandTree TREE = HelpMain.RELEASE.with(new Task("In this checkout", true, ALL));
+    static final CommandSpec ROOT = TREE.root();
 
     private CheckoutCommands() {}
 }

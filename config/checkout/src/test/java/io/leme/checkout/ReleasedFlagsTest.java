@@ -1,14 +1,14 @@
-package io.leme.launcher.flag;
+package io.leme.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.cli.CommandLine;
-import io.leme.common.cli.CommandTree;
 import io.leme.common.cli.FlagSpec;
 import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServiceSettings;
+import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.store.config.StoreSettings;
 import java.io.IOException;
@@ -51,7 +51,7 @@ class ReleasedFlagsTest {
         String name = parts[0];
         boolean hasValue = entry.contains("=");
         if (name.matches("-V|--version") && !command.equals("store")) {
-            assertThat(CommandLine.run(CommandTree.ROOT, words(command + " " + name), _ -> 1))
+            assertThat(CommandLine.run(CheckoutCommands.ROOT, words(command + " " + name), _ -> 1))
                     .isZero();
             return;
         }
@@ -72,7 +72,7 @@ class ReleasedFlagsTest {
         return switch (command) {
             case "store" -> StoreSettings.commandLine(words(flags));
             case "gateway" -> GatewaySettings.commandLine(words(flags));
-            default -> CommandLine.parse(CommandTree.ROOT, words(command + " " + flags));
+            default -> CommandLine.parse(CheckoutCommands.ROOT, words(command + " " + flags));
         };
     }
 

@@ -1,5 +1,6 @@
-package io.leme.common.cli;
+package io.leme.launcher.command;
 
+import io.leme.common.cli.CommandSpec;
 import java.util.List;
 
 /// The declarations of the commands with which an administrator changes a cluster of `leme up`.

@@ -1,4 +1,6 @@
-package io.leme.common.cli;
+package io.leme.bench.command;
+
+import io.leme.common.cli.CommandSpec;
 
 /// The declarations of `leme bench`.
 public final class BenchCommands {

@@ -1,5 +1,7 @@
-package io.leme.common.cli;
+package io.leme.launcher.command;
 
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.StoreCommands;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -202,9 +204,10 @@ public final class ClientCommands {
                     """
                             + KEYS);
 
-    static final List<CommandSpec> INSPECTING = List.of(LOG, GET, DIFF, UNDO, STATUS, TOP, CONSOLE);
+    public static final List<CommandSpec> INSPECTING =
+            List.of(LOG, GET, DIFF, UNDO, STATUS, TOP, CONSOLE);
 
-    static final List<CommandSpec> ON_KEYS = List.of(PUT, DEL, WATCH);
+    public static final List<CommandSpec> ON_KEYS = List.of(PUT, DEL, WATCH);
 
     public static final List<CommandSpec> ALL =
             Stream.of(INSPECTING, ON_KEYS).flatMap(List::stream).toList();

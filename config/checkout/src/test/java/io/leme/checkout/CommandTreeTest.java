@@ -1,7 +1,12 @@
-package io.leme.common.cli;
+package io.leme.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.bench.command.HelpMain;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.CommandTree;
+import io.leme.common.cli.FlagSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CommandTreeTest {
-    private static final List<CommandSpec> COMMANDS = CommandTree.ROOT.tree().skip(1).toList();
+    private static final List<CommandSpec> COMMANDS = CheckoutCommands.ROOT.tree().skip(1).toList();
 
     @Test
     void theOverviewFitsAScreen() {
@@ -52,7 +57,7 @@ class CommandTreeTest {
                 if (words.getFirst().endsWith("leme")) {
                     assertThat(
                                     CommandLine.parse(
-                                                    CommandTree.ROOT,
+                                                    CheckoutCommands.ROOT,
                                                     words.subList(1, words.size()))
                                             .problems())
                             .as(example)
@@ -104,24 +109,21 @@ class CommandTreeTest {
 
     @Test
     void thePluginAndAReleaseListOnlyTheirCommands() {
-        assertThat(CommandHelp.text("kubectl leme", CommandTree.PLUGIN, false))
+        assertThat(answer(HelpMain.PLUGIN, "help", 0))
                 .contains("Usage: kubectl leme", "  undo ")
                 .doesNotContain("  up ");
-        assertThat(CommandHelp.text("leme", CommandTree.RELEASE, false)).doesNotContain("checkout");
+        assertThat(answer(HelpMain.RELEASE, "help", 0)).doesNotContain("checkout");
     }
 
     /// @param exitCode -1 if the command has to be run
-    private static String answer(String words, int exitCode) {
+    static String answer(String words, int exitCode) {
+        return answer(CheckoutCommands.TREE, words, exitCode);
+    }
+
+    private static String answer(CommandTree tree, String words, int exitCode) {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        assertThat(
-                        HelpMain.answer(
-                                        "leme",
-                                        CommandTree.ROOT,
-                                        List.of(words.split(" ")),
-                                        out,
-                                        out)
-                                .orElse(-1))
+        assertThat(tree.answer(List.of(words.split(" ")), out, out).orElse(-1))
                 .as(words)
                 .isEqualTo(exitCode);
         return bytes.toString(StandardCharsets.UTF_8);

@@ -1,4 +1,7 @@
-package io.leme.common.cli;
+package io.leme.launcher.command;
+
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.StoreCommands;
 
 /// The declarations of `leme up`, `leme env` and `leme gateway`. A flag that kube-apiserver also
 /// has keeps its name.

@@ -1,8 +1,7 @@
-package io.leme.launcher.flag;
+package io.leme.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.common.cli.CommandTree;
 import io.leme.common.cli.FlagSpec;
 import io.leme.fixtures.SourceTree;
 import java.io.IOException;
@@ -40,7 +39,7 @@ class FlagLiteralsTest {
             }
         }
         List<String> declared =
-                CommandTree.ROOT.subcommands().stream()
+                CheckoutCommands.ROOT.subcommands().stream()
                         .flatMap(
                                 each -> Stream.concat(Stream.of(each), each.subcommands().stream()))
                         .filter(each -> each.name().matches(commands))

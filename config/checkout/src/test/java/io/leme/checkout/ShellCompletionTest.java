@@ -1,7 +1,9 @@
-package io.leme.common.cli;
+package io.leme.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.bench.command.HelpMain;
+import io.leme.common.cli.ShellCompletion;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +36,7 @@ class ShellCompletionTest {
         Path script =
                 Files.writeString(
                         folder.resolve("script"),
-                        ShellCompletion.script("bash", CommandTree.RELEASE) + request);
+                        ShellCompletion.script("bash", HelpMain.RELEASE.root()) + request);
         Process bash =
                 new ProcessBuilder("bash", script.toString()).redirectErrorStream(true).start();
         assertThat(bash.inputReader().readAllAsString().strip()).isEqualTo(expected);
@@ -44,7 +46,7 @@ class ShellCompletionTest {
     @ParameterizedTest
     @ValueSource(strings = {"bash", "zsh", "fish"})
     void aScriptIsSelfContained(String shell) {
-        assertThat(ShellCompletion.script(shell, CommandTree.RELEASE))
+        assertThat(ShellCompletion.script(shell, HelpMain.RELEASE.root()))
                 .contains("leme snapshot restore", "bump-revision")
                 .doesNotContainPattern("(?m)^\\s*(source|eval|\\.) ");
     }
