@@ -369,7 +369,6 @@ public final class BenchCommands {
             * --duration DURATION = 60s  Total time under faults, without starts and checks.
             --round DURATION = 60s  Time after which a new cluster is started.
             --bound DURATION = 30s  Time within which a connected quorum must start and serve.
-            --java-opts OPTIONS = -XX:TieredStopAtLevel=1  JVM options for the servers.
             * --output-dir --output DIR = leme-bench-verify  Directory for the report and logs.
             """;
 
@@ -452,11 +451,11 @@ public final class BenchCommands {
                     new CommandSpec(
                             "bench verify",
                             "Test the store's consistency under faults",
-                            VERIFY_STORE + CAMPAIGN + TEMP_DIR,
+                            VERIFY_STORE + CAMPAIGN + SERVERS,
                             new CommandSpec(
                                     "bench verify gateway",
                                     "Test the gateway's consistency under faults",
-                                    VERIFY_GATEWAY + CAMPAIGN + TEMP_DIR),
+                                    VERIFY_GATEWAY + CAMPAIGN + SERVERS),
                             new CommandSpec(
                                     "bench verify matrix",
                                     "Measure service under each fault of one member",
