@@ -98,6 +98,8 @@
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
+    <!-- Lincheck brings the same version. -->
+    <byte-buddy-agent.version>1.14.12</byte-buddy-agent.version>
     <fabric8.version>8.0.0</fabric8.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -137,12 +139,15 @@
     <leme.import-control>import-control-client.xml</leme.import-control>
     <leme.root>${maven.multiModuleProjectDirectory}</leme.root>
     <!-- A step in the phase "none" does not run, and Maven neither downloads nor loads its plugin. -->
+    <leme.phase.tools>none</leme.phase.tools>
     <leme.phase.checks>validate</leme.phase.checks>
     <leme.phase.flatten>none</leme.phase.flatten>
     <leme.phase.documents>package</leme.phase.documents>
     <leme.phase.tests>none</leme.phase.tests>
     <!-- Extra arguments for the JVM of the tests, from the command line. -->
     <argLine/>
+    <!-- These are the tests of `leme test`. -Dgroups=TAG or -Dtest=CLASS selects others. -->
+    <groups>story | !(cluster | interleavings | process | server | slow)</groups>
     <!-- Tags of tests to leave out, from the command line. -->
     <excludedGroups/>
     <!-- How long the tests of a module may take together, on a machine of a fifth of the usual speed; a soak wants more. -->
@@ -765,12 +770,14 @@
           <configuration>
             <!-- `leme test` has a runner of its own, which schedules tests across modules. -->
             <argLine>@{argLine} "@${leme.root}/config/test.options"</argLine>
+            <includes>
+              <include>**/*Test.java</include>
+            </includes>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${leme.test.fork-seconds}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <systemPropertyVariables>
-              <leme.root>${leme.root}</leme.root>
               <logback.configurationFile>${leme.root}/config/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
             <environmentVariables>
@@ -797,7 +804,7 @@
                 <includes>
                   <include>**/*InterleavingTest.java</include>
                 </includes>
-                <groups>interleavings</groups>
+                <excludedGroups>!interleavings,${excludedGroups}</excludedGroups>
                 <argLine>@{argLine} "@${leme.root}/config/test.options" "@${leme.root}/config/test-interleavings.options"</argLine>
               </configuration>
             </execution>
@@ -818,32 +825,15 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
-          <executions>
-            <!-- `leme test` asks for it by name, to report coverage. -->
-            <execution>
-              <id>jacoco</id>
-              <configuration>
-                <artifactItems>
-                  <artifactItem>
-                    <groupId>org.jacoco</groupId>
-                    <artifactId>org.jacoco.agent</artifactId>
-                    <version>${jacoco.version}</version>
-                    <classifier>runtime</classifier>
-                    <destFileName>agent.jar</destFileName>
-                  </artifactItem>
-                  <artifactItem>
-                    <groupId>org.jacoco</groupId>
-                    <artifactId>org.jacoco.cli</artifactId>
-                    <version>${jacoco.version}</version>
-                    <classifier>nodeps</classifier>
-                    <destFileName>cli.jar</destFileName>
-                  </artifactItem>
-                </artifactItems>
-                <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
-                <overWriteReleases>true</overWriteReleases>
-              </configuration>
-            </execution>
-          </executions>
+        </plugin>
+
+        <plugin>
+          <groupId>org.jacoco</groupId>
+          <artifactId>jacoco-maven-plugin</artifactId>
+          <version>${jacoco.version}</version>
+          <configuration>
+            <includes>io/leme/**</includes>
+          </configuration>
         </plugin>
 
         <plugin>
@@ -927,6 +917,26 @@
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
+            <id>tools</id>
+            <phase>${leme.phase.tools}</phase>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <failFast>true</failFast>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.9.6,4)</version>
+                  <message>Run ./mvnw in place of mvn, because Leme needs Maven 3.9 and JDK 25, which it finds or fetches.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Run ./mvnw in place of mvn, because Leme needs JDK 25, which it finds or fetches.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
             <id>law</id>
             <phase>${leme.phase.checks}</phase>
             <goals>
@@ -934,14 +944,6 @@
             </goals>
             <configuration>
               <rules>
-                <requireMavenVersion>
-                  <version>[3.9.6,4)</version>
-                  <message>Build with ./mvnw: it brings the right Maven.</message>
-                </requireMavenVersion>
-                <requireJavaVersion>
-                  <version>[25,)</version>
-                  <message>Leme is built on JDK 25 or later: set JAVA_HOME, or build with ./mvnw, which looks for one.</message>
-                </requireJavaVersion>
                 <requirePluginVersions/>
                 <banDuplicatePomDependencyVersions/>
                 <dependencyConvergence/>
@@ -1023,6 +1025,7 @@
         <module>client/shaded</module>
       </modules>
       <properties>
+        <leme.phase.tools>validate</leme.phase.tools>
         <leme.phase.flatten>process-resources</leme.phase.flatten>
       </properties>
     </profile>
@@ -1056,6 +1059,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- A test that is named runs whatever its tags. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <groups>any() | none()</groups>
+      </properties>
     </profile>
     <!-- -Dleme.fuzz.seconds=N runs each fuzz test for N seconds under Jazzer; see docs/internals/correctness.md. -->
     <profile>

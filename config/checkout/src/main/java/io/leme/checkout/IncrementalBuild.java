@@ -137,6 +137,8 @@ record IncrementalBuild(Checkout checkout) {
         Path begun = Files.writeString(checkout.path("target/leme-build.begun"), subject);
         var arguments = new ArrayList<>(options);
         Collections.addAll(arguments, "-Pquick", "--threads", "3", "package");
+        // A module waits for the downloads of the others, by default for only 30 seconds.
+        arguments.add("-Daether.syncContext.named.time=1800");
         var maven = new MavenRun(checkout, "building", "build", arguments);
         maven.await();
         for (Path stamp : stamps) {

@@ -10,6 +10,8 @@ import java.util.List;
 
 /// `leme test`: builds the selected modules, and starts the runner in `config/fixtures`.
 record TestCommand(Checkout checkout, CommandLine line) {
+    private static final String CLASS = "[^-a-z./].*";
+
     /// Fuzzing needs Maven, because Jazzer is only on its class path.
     private static final String FOR_RUNNER =
             "(-Dleme\\.(?!fuzz\\.seconds=)|-Dtranscript\\.|[^-]).*";
@@ -27,16 +29,14 @@ record TestCommand(Checkout checkout, CommandLine line) {
         if (!words.stream().allMatch(word -> word.matches(FOR_RUNNER))) {
             return runWithMaven(tier, words);
         }
+        if (line.isOn("--coverage")) {
+            return runWithMaven(tier, asMavenOptions(words));
+        }
         new IncrementalBuild(checkout).tests(modules(words));
         if (!tier.isEmpty()) {
             words.add(tier);
         }
         line.all("--without").forEach(tag -> words.add("--without=" + tag));
-        if (line.isOn("--coverage")) {
-            var arguments = List.of("--non-recursive", "dependency:copy@jacoco");
-            new MavenRun(checkout, "fetching JaCoCo", "jacoco", arguments).await();
-            words.add("--coverage=" + checkout.path("target/jacoco"));
-        }
         var jvm =
                 List.of(
                         "@config/launcher/terminal.options",
@@ -50,21 +50,48 @@ record TestCommand(Checkout checkout, CommandLine line) {
 
     private int runWithMaven(String tier, List<String> words)
             throws IOException, InterruptedException {
-        if (tier.equals("--rest") || line.isOn("--coverage") || line.isGiven("--without")) {
-            throw new UsageException(
-                    "--rest, --without and --coverage can't be combined with options of Maven");
+        var excluded = new ArrayList<>(line.all("--without"));
+        switch (tier) {
+            case "--all" -> words.add("-Dgroups=any()|none()");
+            case "--quick" -> excluded.add("story");
+            case "--rest" ->
+                    throw new UsageException(
+                            "--rest can't be combined with --coverage or options of Maven");
+            default -> {}
         }
-        if (tier.equals("--quick")) {
-            words.add("-DexcludedGroups=process|server|cluster|story|slow|interleavings");
+        if (!excluded.isEmpty()) {
+            words.add("-DexcludedGroups=" + String.join(",", excluded));
         }
-        return checkout.process("./mvnw", "-Pquick", words, "package").start().waitFor();
+        List<String> goals =
+                line.isOn("--coverage")
+                        ? List.of("jacoco:prepare-agent", "package", "jacoco:report")
+                        : List.of("package");
+        return checkout.process("./mvnw", "-Pquick", words, goals).start().waitFor();
+    }
+
+    /// Unless classes are named, Maven also tests the modules below the selected ones.
+    private List<String> asMavenOptions(List<String> words) throws IOException {
+        List<String> modules = modules(words);
+        if (modules.isEmpty()) {
+            throw new UsageException("no module or test class matches " + String.join(", ", words));
+        }
+        var options = new ArrayList<>(matching(words, "-.*"));
+        options.addAll(List.of("--projects", String.join(",", modules), "--also-make"));
+        if (!matching(words, CLASS).isEmpty()) {
+            options.add("-Dtest=" + String.join(",", matching(words, CLASS)));
+        }
+        return options;
+    }
+
+    private static List<String> matching(List<String> words, String pattern) {
+        return words.stream().filter(word -> word.matches(pattern)).toList();
     }
 
     /// The modules in the named folders that have one of the named classes. The runner reports
     /// names that match nothing.
     private List<String> modules(List<String> words) throws IOException {
-        List<String> folders = words.stream().filter(word -> word.matches("[a-z./].*")).toList();
-        List<String> classes = words.stream().filter(word -> word.matches("[^-a-z./].*")).toList();
+        List<String> folders = matching(words, "[a-z./].*");
+        List<String> classes = matching(words, CLASS);
         var modules = new ArrayList<String>();
         for (String folder : folders.isEmpty() ? List.of(".") : folders) {
             for (String module : checkout.modulesIn(folder)) {

@@ -4,8 +4,10 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
@@ -15,13 +17,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import net.bytebuddy.agent.ByteBuddyAgent;
 
 /// Runs virtual threads one at a time on the caller's thread, in virtual time and in an order that
 /// depends only on a seed. A virtual thread that one of them starts inherits this scheduler.
 ///
-/// The JDK has no public way to do so, and needs `--add-opens java.base/java.lang=ALL-UNNAMED`.
+/// The JDK has no public way to do so, so this class opens `java.lang` unless an option has.
 final class SeededScheduler {
     private static final int MAX_TASKS = 2_000_000;
+
+    static {
+        Module jdk = Thread.class.getModule();
+        Module own = SeededScheduler.class.getModule();
+        if (!jdk.isOpen("java.lang", own)) {
+            var opens = Map.of("java.lang", Set.of(own));
+            ByteBuddyAgent.install()
+                    .redefineModule(jdk, Set.of(), Map.of(), opens, Set.of(), Map.of());
+        }
+    }
 
     private final RandomGenerator random;
     private final PriorityQueue<Due> queue = new PriorityQueue<>();
