@@ -15,8 +15,6 @@
 /// - `fault`: pauses, changes of members and of the leader, and quotas.
 ///
 /// All tests carry the tag `process`, and classes that start several members also `cluster`.
-/// Programs that are not installed skip their tests with a reason, unless
-/// `LEME_REQUIRE_PROGRAMS=true`: then their absence is a failure.
 @NullMarked
 package io.leme.store.conformance;
 

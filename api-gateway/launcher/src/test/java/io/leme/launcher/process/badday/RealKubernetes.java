@@ -2,7 +2,6 @@ package io.leme.launcher.process.badday;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.EtcdProcess;
@@ -34,9 +33,7 @@ final class RealKubernetes implements StoryCluster {
 
     /// Skips the calling test unless the programs are installed.
     RealKubernetes(Path folder, Closer closer) throws Exception {
-        for (String name : List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")) {
-            assumeTrue(Programs.find(name).isPresent(), name + " is not on the path");
-        }
+        Programs.require("kube-apiserver", "kube-controller-manager", "kube-scheduler");
         this.folder = folder;
         this.closer = closer;
         this.keys = SharedKeys.in(folder.resolve("pki"));

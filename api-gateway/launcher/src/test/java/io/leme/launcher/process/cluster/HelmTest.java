@@ -2,7 +2,6 @@ package io.leme.launcher.process.cluster;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.leme.fixtures.Programs;
 import io.leme.launcher.process.Kubectl;
@@ -22,8 +21,7 @@ class HelmTest {
 
     @Test
     void eachCommandThatWaitsEndsByItself(@TempDir Path folder) throws Exception {
-        Programs.require("kubectl");
-        assumeTrue(Programs.find("helm").isPresent(), "helm is not on the path");
+        Programs.require("kubectl", "helm");
         try (var cluster = UpWithNodes.start(folder)) {
             Kubectl helm = cluster.client("helm");
 

@@ -31,8 +31,7 @@ class RealControllersTest {
 
     @BeforeEach
     void require() {
-        Programs.require("kubectl");
-        UpWithNodes.assumeRealComponents();
+        Programs.require("kubectl", "kube-controller-manager", "kube-scheduler");
     }
 
     @Test

@@ -2,9 +2,7 @@ package io.leme.launcher.process.cluster;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.leme.fixtures.Programs;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.process.JavaCommand;
 import io.leme.launcher.process.Kubectl;
@@ -56,13 +54,6 @@ final class UpWithNodes implements AutoCloseable {
         } catch (IOException | AssertionError failure) {
             cluster.close();
             throw failure;
-        }
-    }
-
-    /// Skips the calling test unless kube-controller-manager and kube-scheduler are installed.
-    static void assumeRealComponents() {
-        for (String program : REAL_COMPONENTS) {
-            assumeTrue(Programs.find(program).isPresent(), program + " is not on the path");
         }
     }
 
