@@ -269,7 +269,7 @@ test("the link works only once, and a user without rights sees nothing", async (
   const { status } = JSON.parse(issued) as { status: { token: string } };
   await other.getByLabel("Bearer token").fill(status.token);
   await other.keyboard.press("Enter");
-  await other.getByText(/cannot list resource "pods"/).waitFor();
+  await other.getByText("Choose a namespace").waitFor();
   await other.keyboard.press("3");
   await other.getByText(/cannot get resource "moments"/).waitFor();
   await other.keyboard.press("1");

@@ -4,6 +4,7 @@ import { type Change, changeSelector } from "../../main/typescript/api/history";
 import { pathOf, selectorText } from "../../main/typescript/api/kinds";
 import type { Store } from "../../main/typescript/api/stores";
 import { changeRow, foldHeartbeats, summary, valueText } from "../../main/typescript/model/changes";
+import { printable } from "../../main/typescript/model/printable";
 import { hashOf, parseRoute } from "../../main/typescript/model/route";
 import { filtered, type Row, RowOrder, sortKey } from "../../main/typescript/model/rows";
 import { sampleBetween, samplesOf } from "../../main/typescript/model/samples";
@@ -110,6 +111,23 @@ test("a summary prefers a field of the spec, and counts the others", () => {
     "selector[a.b/c]: none → x, and 3 more",
   );
   assert.deepEqual([1, "1", "", "web"].map(valueText), ["1", '"1"', '""', "web"]);
+});
+
+test("the filter of the history searches old, new and nested values as they are shown", () => {
+  const differences = [
+    { path: "image", before: "Web:1", after: "web:2\u202e" },
+    { path: "ports", after: [{ port: 8080 }] },
+  ];
+  const rows = [changeRow(change("1", { differences }))];
+  assert.deepEqual(filtered(rows, "web:1 web:2\\u202e 8080 !undefined"), rows);
+  assert.deepEqual(filtered(rows, "web:3"), []);
+});
+
+test("only characters that are invisible or reorder text are escaped", () => {
+  const units = "202e 2066 200f 061c 200b feff 00ad 2028 001b 000d 0085 3164 fe0f db40 dc41 d800";
+  const escaped = units.replace(/^| /g, "\\u");
+  assert.equal(printable(JSON.parse(`"${escaped}"`) as string), escaped);
+  assert.equal(printable("é אב 漢\t😀\n"), "é אב 漢\t😀\n");
 });
 
 test("only the managed fields of the metadata are left out of YAML", () => {

@@ -76,6 +76,13 @@ export async function discover(signal: AbortSignal): Promise<Discovery> {
   };
 }
 
+export function listNamespaces(limit: number, signal: AbortSignal) {
+  return json<{ metadata: { continue?: string }; items: { metadata: Metadata }[] }>(
+    `/api/v1/namespaces?limit=${limit}`,
+    { accept: acceptAs("PartialObjectMetadataList"), signal },
+  );
+}
+
 export function kindId({ group, resource }: { group?: string; resource: string }): string {
   return group ? `${resource}.${group}` : resource;
 }

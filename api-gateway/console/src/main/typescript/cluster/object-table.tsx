@@ -12,6 +12,7 @@ import { useNow, useObservable, useTask } from "../ui/hooks";
 import { amend, navigate } from "../ui/navigation";
 import { Notice, Pending, Status, toneOf } from "../ui/notices";
 import { ObjectPanel } from "./object-panel";
+import { RefusedList } from "./refused-list";
 
 const MAX_COLUMN_CHARACTERS = 56;
 
@@ -52,7 +53,9 @@ function KindTable({ route, discovery, moment, kind }: Props & { kind: Kind }) {
           onOpen={({ key }) => navigate({ open: key })}
           query={[kind.id, route.namespace, route.filter, route.sort].join(" ")}
         >
-          {!complete ? (
+          {state.phase === "failed" && state.error?.status === 403 && kind.namespaced ? (
+            <RefusedList route={route} kind={kind} kinds={discovery.kinds} refusal={state.error} />
+          ) : !complete ? (
             <Pending error={state.error} />
           ) : state.rows.size > 0 ? (
             <Notice title="Nothing matches the filter" />

@@ -1,6 +1,6 @@
 import { Fragment, h } from "preact";
 import type { Change, Moment, NetChange, ObjectReference } from "../api/history";
-import { shortUser, userOf, valueText } from "../model/changes";
+import { shortUser, summary, userOf, valueText } from "../model/changes";
 import { formatTime } from "../model/time";
 import { countOf } from "../model/units";
 
@@ -34,6 +34,12 @@ export function ObjectName({ object: { kind, namespace, name } }: { object: Obje
       <span class="name">{name}</span>
     </>
   );
+}
+
+/** Isolates the values, because two in a right-to-left script would change sides of the arrow. */
+export function summaryCell(change: NetChange) {
+  const parts = summary(change).split(/(?= → |, and \d+ more$)/);
+  return parts.map((part) => <bdi dir="ltr">{part}</bdi>);
 }
 
 export function kickerOf({ kind, namespace }: ObjectReference): string {

@@ -2,7 +2,7 @@ import { Fragment, h } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { ChangeFeed, MAX_CHANGES } from "../api/change-feed";
 import { changeSelector, type Selection } from "../api/history";
-import { changeRow, type ChangeRow, foldHeartbeats, summary } from "../model/changes";
+import { changeRow, type ChangeRow, foldHeartbeats } from "../model/changes";
 import type { Route } from "../model/route";
 import { filtered } from "../model/rows";
 import { formatTime } from "../model/time";
@@ -13,7 +13,7 @@ import { useObservable, useTask } from "../ui/hooks";
 import { navigate } from "../ui/navigation";
 import { Notice, Pending, Status } from "../ui/notices";
 import { ChangePanel } from "./change-panel";
-import { Author, ChangeTime, ChangeType, ObjectName } from "./change-parts";
+import { Author, ChangeTime, ChangeType, ObjectName, summaryCell } from "./change-parts";
 
 const COLUMNS: GridColumn<ChangeRow>[] = [
   {
@@ -42,7 +42,7 @@ const COLUMNS: GridColumn<ChangeRow>[] = [
 const SUMMARY: GridColumn<ChangeRow> = {
   title: "Differences",
   width: "minmax(140px, 4fr)",
-  cell: ({ change, folded }) => !folded && summary(change),
+  cell: ({ change, folded }) => !folded && summaryCell(change),
 };
 
 /** A filter loads older changes by itself until it has this many matches, in so many steps. */

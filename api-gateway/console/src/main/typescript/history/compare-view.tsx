@@ -2,7 +2,7 @@ import { Fragment, h } from "preact";
 import { useMemo } from "preact/hooks";
 import { compare, type NetChange, type Selection } from "../api/history";
 import { kindId, objectKey } from "../api/kinds";
-import { searchText, summary } from "../model/changes";
+import { searchText } from "../model/changes";
 import type { Route } from "../model/route";
 import { filtered } from "../model/rows";
 import { countOf, formatCount } from "../model/units";
@@ -13,7 +13,7 @@ import { navigate } from "../ui/navigation";
 import { Notice, Pending, Status } from "../ui/notices";
 import { Panel } from "../ui/panel";
 import { ObjectLinks } from "./change-panel";
-import { ChangeType, Differences, kickerOf, ObjectName } from "./change-parts";
+import { ChangeType, Differences, kickerOf, ObjectName, summaryCell } from "./change-parts";
 
 type Row = NetChange & { key: string; text: string };
 
@@ -24,7 +24,7 @@ const COLUMNS: GridColumn<Row>[] = [
     width: "minmax(220px, 1fr)",
     cell: ({ object }) => <ObjectName object={object} />,
   },
-  { title: "Differences", width: "minmax(140px, 1fr)", cell: summary },
+  { title: "Differences", width: "minmax(140px, 1fr)", cell: summaryCell },
 ];
 
 /** The net changes between two moments. */

@@ -1,5 +1,6 @@
 import type { Change, NetChange } from "../api/history";
 import { objectKey } from "../api/kinds";
+import { printable } from "./printable";
 
 /** A line of the history page: a change, or with `folded` a run of heartbeats that starts with it. */
 export interface ChangeRow {
@@ -20,8 +21,11 @@ export function changeRow(change: Change): ChangeRow {
 }
 
 export function searchText({ type, object, differences = [] }: NetChange): string {
-  const paths = differences.map(({ path }) => path);
-  return [type, object.kind, objectKey(object), ...paths].join(" ").toLowerCase();
+  const words = differences
+    .flatMap(({ path, before, after }) => [path, before, after])
+    .filter((value) => value !== undefined)
+    .map(valueText);
+  return printable([type, object.kind, objectKey(object), ...words].join(" ")).toLowerCase();
 }
 
 /**

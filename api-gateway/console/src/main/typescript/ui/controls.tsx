@@ -1,6 +1,5 @@
 import { h } from "preact";
-import { json } from "../api/client";
-import { acceptAs, type Metadata } from "../api/kinds";
+import { listNamespaces } from "../api/kinds";
 import { hashOf, type Route } from "../model/route";
 import { focusGrid } from "./grid";
 import { useLoaded } from "./hooks";
@@ -32,15 +31,9 @@ export function Tabs(props: {
 
 /** A choice among the namespaces, or a text field if they are many or may not be listed. */
 export function NamespaceSelect({ value, disabled }: { value: string; disabled: boolean }) {
-  const { value: list, error } = useLoaded(
-    "namespaces",
-    (signal) =>
-      json<{ metadata: { continue?: string }; items: { metadata: Metadata }[] }>(
-        "/api/v1/namespaces?limit=500",
-        { accept: acceptAs("PartialObjectMetadataList"), signal },
-      ),
-    { everyMillis: 10_000 },
-  );
+  const { value: list, error } = useLoaded("namespaces", (signal) => listNamespaces(500, signal), {
+    everyMillis: 10_000,
+  });
   const names = new Set([...(list?.items ?? []).map(({ metadata }) => metadata.name), value]);
   const choose = (namespace: string) => navigate({ namespace, open: "", tab: "" });
   return (

@@ -1,7 +1,7 @@
 // Generated from src/main/typescript by "npm run build". Do not edit.
 
 // src/main/typescript/main.tsx
-import { h as h27, render } from "preact";
+import { h as h28, options as options2, render } from "preact";
 
 // src/main/typescript/model/backend.ts
 var BARE_STORE = typeof document !== "undefined" && document.body.dataset.backend === "store";
@@ -49,20 +49,20 @@ var ApiError = class _ApiError extends Error {
     return new _ApiError(0, thrown instanceof Error ? thrown.message : String(thrown));
   }
 };
-async function send(path, options2 = {}) {
-  const token = options2.token ?? session.value?.token ?? "";
+async function send(path, options3 = {}) {
+  const token = options3.token ?? session.value?.token ?? "";
   const headers = new Headers({
-    Accept: options2.accept ?? "application/json",
+    Accept: options3.accept ?? "application/json",
     Authorization: `Bearer ${token}`
   });
-  if (options2.body) headers.set("Content-Type", options2.contentType ?? "application/json");
-  const timeout = AbortSignal.timeout(((options2.timeoutSeconds ?? 60) + 10) * 1e3);
+  if (options3.body) headers.set("Content-Type", options3.contentType ?? "application/json");
+  const timeout = AbortSignal.timeout(((options3.timeoutSeconds ?? 60) + 10) * 1e3);
   let response;
   try {
     response = await fetch(path, {
-      method: options2.method,
-      body: options2.body,
-      signal: options2.signal ? AbortSignal.any([options2.signal, timeout]) : timeout,
+      method: options3.method,
+      body: options3.body,
+      signal: options3.signal ? AbortSignal.any([options3.signal, timeout]) : timeout,
       headers,
       // A client certificate of the browser would take precedence over the token.
       credentials: "omit",
@@ -71,7 +71,7 @@ async function send(path, options2 = {}) {
       cache: "no-store"
     });
   } catch {
-    if (!options2.signal?.aborted) connected.set(false);
+    if (!options3.signal?.aborted) connected.set(false);
     throw new ApiError(0, `${SERVER} does not answer.`);
   }
   connected.set(true);
@@ -86,8 +86,8 @@ async function messageOf(response) {
   const status = await response.json().catch(() => null);
   return status?.message ?? `${SERVER} answered with status ${response.status}.`;
 }
-async function json(path, options2 = {}) {
-  return await (await send(path, options2)).json();
+async function json(path, options3 = {}) {
+  return await (await send(path, options3)).json();
 }
 function withQuery(path, query) {
   const pairs = Object.entries(query).flatMap(
@@ -201,7 +201,7 @@ async function signOut() {
 }
 
 // src/main/typescript/app.tsx
-import { Fragment as Fragment17, h as h26 } from "preact";
+import { Fragment as Fragment17, h as h27 } from "preact";
 import { useEffect as useEffect4, useErrorBoundary } from "preact/hooks";
 
 // src/main/typescript/api/kinds.ts
@@ -229,6 +229,12 @@ async function discover(signal) {
     kinds: [...kinds.values()].filter((kind) => kind.group !== HISTORY_GROUP),
     hasHistory: kinds.has(`changes.${HISTORY_GROUP}`)
   };
+}
+function listNamespaces(limit, signal) {
+  return json(
+    `/api/v1/namespaces?limit=${limit}`,
+    { accept: acceptAs("PartialObjectMetadataList"), signal }
+  );
 }
 function kindId({ group, resource }) {
   return group ? `${resource}.${group}` : resource;
@@ -286,7 +292,7 @@ function getTop(store, sort, signal) {
 }
 
 // src/main/typescript/cluster/cluster-page.tsx
-import { Fragment as Fragment7, h as h12 } from "preact";
+import { Fragment as Fragment7, h as h13 } from "preact";
 
 // src/main/typescript/ui/controls.tsx
 import { h as h2 } from "preact";
@@ -559,14 +565,9 @@ function Tabs(props) {
   )));
 }
 function NamespaceSelect({ value, disabled }) {
-  const { value: list, error } = useLoaded(
-    "namespaces",
-    (signal) => json(
-      "/api/v1/namespaces?limit=500",
-      { accept: acceptAs("PartialObjectMetadataList"), signal }
-    ),
-    { everyMillis: 1e4 }
-  );
+  const { value: list, error } = useLoaded("namespaces", (signal) => listNamespaces(500, signal), {
+    everyMillis: 1e4
+  });
   const names = /* @__PURE__ */ new Set([...(list?.items ?? []).map(({ metadata }) => metadata.name), value]);
   const choose = (namespace) => navigate({ namespace, open: "", tab: "" });
   return /* @__PURE__ */ h2("label", null, "Namespace", list?.metadata.continue || error?.transient === false ? /* @__PURE__ */ h2(
@@ -783,7 +784,7 @@ function matching(kinds, typed) {
 }
 
 // src/main/typescript/cluster/object-table.tsx
-import { Fragment as Fragment6, h as h11 } from "preact";
+import { Fragment as Fragment6, h as h12 } from "preact";
 import { useMemo as useMemo2 } from "preact/hooks";
 
 // src/main/typescript/api/live-table.ts
@@ -1029,6 +1030,15 @@ function withoutManagedFields(yaml) {
 // src/main/typescript/history/change-parts.tsx
 import { Fragment, h as h6 } from "preact";
 
+// src/main/typescript/model/printable.ts
+var UNPRINTABLE = /(?![\t\n])[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]/gu;
+function printable(text) {
+  return text.replace(
+    UNPRINTABLE,
+    (character) => character.replace(/./gs, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`)
+  );
+}
+
 // src/main/typescript/model/changes.ts
 function userOf({ author }) {
   return author?.user ?? author?.storeUser ?? "";
@@ -1038,8 +1048,8 @@ function changeRow(change) {
   return { key: change.metadata.name, change, text };
 }
 function searchText({ type, object, differences = [] }) {
-  const paths = differences.map(({ path }) => path);
-  return [type, object.kind, objectKey(object), ...paths].join(" ").toLowerCase();
+  const words = differences.flatMap(({ path, before, after }) => [path, before, after]).filter((value) => value !== void 0).map(valueText);
+  return printable([type, object.kind, objectKey(object), ...words].join(" ")).toLowerCase();
 }
 function foldHeartbeats(rows, unfolded) {
   const result = [];
@@ -1098,6 +1108,10 @@ function Author({ change }) {
 }
 function ObjectName({ object: { kind, namespace, name } }) {
   return /* @__PURE__ */ h6(Fragment, null, /* @__PURE__ */ h6("span", { class: "muted" }, kind), " ", namespace && `${namespace}/`, /* @__PURE__ */ h6("span", { class: "name" }, name));
+}
+function summaryCell(change) {
+  const parts = summary(change).split(/(?= → |, and \d+ more$)/);
+  return parts.map((part) => /* @__PURE__ */ h6("bdi", { dir: "ltr" }, part));
 }
 function kickerOf({ kind, namespace }) {
   return namespace ? `${kind} in ${namespace}` : kind;
@@ -1276,12 +1290,70 @@ function RecentChanges({ route: route2, kind, moment, version }) {
   return /* @__PURE__ */ h10(Fragment5, null, /* @__PURE__ */ h10("p", null, /* @__PURE__ */ h10("a", { href: hashOf(scope) }, "All changes in the history")), !value.items?.length && /* @__PURE__ */ h10("p", { class: "muted" }, "No recent changes."), value.items?.map((change) => /* @__PURE__ */ h10("section", { key: change.metadata.name }, /* @__PURE__ */ h10("h3", { class: "change-heading" }, /* @__PURE__ */ h10("a", { href: hashOf({ ...scope, open: change.metadata.name }) }, /* @__PURE__ */ h10(ChangeTime, { change })), /* @__PURE__ */ h10(ChangeType, { type: change.type }), /* @__PURE__ */ h10(Author, { change })), /* @__PURE__ */ h10(Differences, { ...change }))));
 }
 
+// src/main/typescript/cluster/refused-list.tsx
+import { h as h11 } from "preact";
+import { useLayoutEffect as useLayoutEffect5 } from "preact/hooks";
+
+// src/main/typescript/api/rights.ts
+var MAX_LISTED_NAMESPACES = 20;
+async function findListable(kinds, chosen, signal) {
+  const namespaces = chosen ? [chosen] : await likelyNamespaces(signal);
+  const rules = await Promise.all(namespaces.map((each) => rulesIn(each, signal)));
+  for (const kind of kinds) {
+    const namespace = namespaces.find((_, i) => rules[i]?.some((rule) => allowsList(rule, kind)));
+    if (namespace) return { kind, namespace };
+  }
+  return null;
+}
+async function likelyNamespaces(signal) {
+  const list = await listNamespaces(MAX_LISTED_NAMESPACES, signal).catch(() => void 0);
+  return [
+    // `leme console` puts the namespace of the kubeconfig's context into its link.
+    new URLSearchParams(location.search).get("namespace") ?? "",
+    /^system:serviceaccount:([^:]+):/.exec(session.value?.user ?? "")?.[1] ?? "",
+    "default",
+    ...(list?.items ?? []).map(({ metadata }) => metadata.name)
+  ].filter(Boolean);
+}
+async function rulesIn(namespace, signal) {
+  const apiVersion = "authorization.k8s.io/v1";
+  const body = JSON.stringify({ apiVersion, kind: "SelfSubjectRulesReview", spec: { namespace } });
+  const { status } = await json(
+    `/apis/${apiVersion}/selfsubjectrulesreviews`,
+    { method: "POST", body, signal }
+  );
+  return status.resourceRules;
+}
+function allowsList({ verbs, apiGroups, resources, resourceNames }, kind) {
+  const has = (name, names = []) => names.includes(name) || names.includes("*");
+  const matches = has("list", verbs) && has(kind.group, apiGroups) && has(kind.resource, resources);
+  return matches && !resourceNames?.length;
+}
+
+// src/main/typescript/cluster/refused-list.tsx
+function RefusedList(props) {
+  const { route: route2, kind } = props;
+  const others = route2.kind ? [] : props.kinds.filter(({ namespaced }) => namespaced);
+  const { value: found, error } = useLoaded(
+    `${route2.kind} ${route2.namespace}`,
+    (signal) => findListable([kind, ...others], route2.namespace, signal)
+  );
+  useLayoutEffect5(() => {
+    if (!found) return;
+    const { id } = found.kind;
+    amend({ namespace: found.namespace, kind: id === kind.id ? route2.kind : id });
+  }, [found]);
+  if (found === void 0 && !error) return /* @__PURE__ */ h11(Pending, null);
+  if (route2.namespace) return /* @__PURE__ */ h11(Pending, { error: props.refusal });
+  return /* @__PURE__ */ h11(Notice, { title: "Choose a namespace" }, "You may not list the ", kind.resource, " of all namespaces. Name one of yours above.");
+}
+
 // src/main/typescript/cluster/object-table.tsx
 var MAX_COLUMN_CHARACTERS = 56;
 function ObjectTable(props) {
   const kind = props.discovery.kinds.find(({ id }) => id === props.id);
-  if (!kind) return /* @__PURE__ */ h11(Notice, { title: "Unknown kind" }, "The gateway does not serve ", props.id, ".");
-  return /* @__PURE__ */ h11(KindTable, { ...props, kind });
+  if (!kind) return /* @__PURE__ */ h12(Notice, { title: "Unknown kind" }, "The gateway does not serve ", props.id, ".");
+  return /* @__PURE__ */ h12(KindTable, { ...props, kind });
 }
 function KindTable({ route: route2, discovery, moment, kind }) {
   const path = pathOf(kind, { namespace: route2.namespace, moment });
@@ -1295,7 +1367,7 @@ function KindTable({ route: route2, discovery, moment, kind }) {
     return hidden ? [] : [gridColumn(column, index, route2.sort, moment ? void 0 : now)];
   });
   const complete = state.phase === "live" || state.phase === "fixed";
-  return /* @__PURE__ */ h11(Fragment6, null, /* @__PURE__ */ h11("div", { class: "split" }, /* @__PURE__ */ h11(
+  return /* @__PURE__ */ h12(Fragment6, null, /* @__PURE__ */ h12("div", { class: "split" }, /* @__PURE__ */ h12(
     Grid,
     {
       label: kind.resource,
@@ -1305,8 +1377,8 @@ function KindTable({ route: route2, discovery, moment, kind }) {
       onOpen: ({ key }) => navigate({ open: key }),
       query: [kind.id, route2.namespace, route2.filter, route2.sort].join(" ")
     },
-    !complete ? /* @__PURE__ */ h11(Pending, { error: state.error }) : state.rows.size > 0 ? /* @__PURE__ */ h11(Notice, { title: "Nothing matches the filter" }) : /* @__PURE__ */ h11(Notice, { title: `No ${kind.resource}` }, kind.namespaced && route2.namespace && `in the namespace ${route2.namespace}`)
-  ), route2.open && /* @__PURE__ */ h11(
+    state.phase === "failed" && state.error?.status === 403 && kind.namespaced ? /* @__PURE__ */ h12(RefusedList, { route: route2, kind, kinds: discovery.kinds, refusal: state.error }) : !complete ? /* @__PURE__ */ h12(Pending, { error: state.error }) : state.rows.size > 0 ? /* @__PURE__ */ h12(Notice, { title: "Nothing matches the filter" }) : /* @__PURE__ */ h12(Notice, { title: `No ${kind.resource}` }, kind.namespaced && route2.namespace && `in the namespace ${route2.namespace}`)
+  ), route2.open && /* @__PURE__ */ h12(
     ObjectPanel,
     {
       key: `${kind.id} ${route2.open}`,
@@ -1316,7 +1388,7 @@ function KindTable({ route: route2, discovery, moment, kind }) {
       moment,
       version: state.rows.get(route2.open)?.resourceVersion
     }
-  )), /* @__PURE__ */ h11(Footer, null, /* @__PURE__ */ h11("span", { role: "status" }, /* @__PURE__ */ h11(TablePhase, { state, moment })), /* @__PURE__ */ h11("span", { id: "count" }, rows.length < state.rows.size && `${formatCount(rows.length)} of `, countOf(state.rows.size, "object"))));
+  )), /* @__PURE__ */ h12(Footer, null, /* @__PURE__ */ h12("span", { role: "status" }, /* @__PURE__ */ h12(TablePhase, { state, moment })), /* @__PURE__ */ h12("span", { id: "count" }, rows.length < state.rows.size && `${formatCount(rows.length)} of `, countOf(state.rows.size, "object"))));
 }
 function useRows(table, state, { sort, filter }) {
   const name = sort.replace(/^-/, "");
@@ -1342,41 +1414,41 @@ function gridColumn(column, index, sort, now) {
       const text = cells[index] ?? "";
       if (name === "Age" && now && createdMillis) return formatAge(now - createdMillis);
       const tone = toneOf(name, text);
-      if (tone) return /* @__PURE__ */ h11(Status, { tone }, text);
+      if (tone) return /* @__PURE__ */ h12(Status, { tone }, text);
       const style = name === "Name" ? "name" : index === 0 || text === "<none>" ? "muted" : "";
-      return /* @__PURE__ */ h11("span", { class: style, title: text.length >= characters ? text : void 0 }, text);
+      return /* @__PURE__ */ h12("span", { class: style, title: text.length >= characters ? text : void 0 }, text);
     }
   };
 }
 function TablePhase({ state, moment }) {
   switch (state.phase) {
     case "loading":
-      return /* @__PURE__ */ h11(Status, { tone: "idle" }, "Loading");
+      return /* @__PURE__ */ h12(Status, { tone: "idle" }, "Loading");
     case "live":
-      return /* @__PURE__ */ h11(Status, { tone: "good" }, "Live");
+      return /* @__PURE__ */ h12(Status, { tone: "good" }, "Live");
     case "reconnecting":
-      return /* @__PURE__ */ h11(Status, { tone: "warn" }, "Reconnecting");
+      return /* @__PURE__ */ h12(Status, { tone: "warn" }, "Reconnecting");
     case "failed":
-      return /* @__PURE__ */ h11(Status, { tone: "bad" }, "Not loaded");
+      return /* @__PURE__ */ h12(Status, { tone: "bad" }, "Not loaded");
     case "fixed":
-      if (moment) return /* @__PURE__ */ h11(Status, { tone: "warn" }, "In the past");
-      return /* @__PURE__ */ h11(Status, { tone: "idle" }, "Not live", state.error && ": you may not watch these");
+      if (moment) return /* @__PURE__ */ h12(Status, { tone: "warn" }, "In the past");
+      return /* @__PURE__ */ h12(Status, { tone: "idle" }, "Not live", state.error && ": you may not watch these");
   }
 }
 
 // src/main/typescript/cluster/cluster-page.tsx
 var DEFAULT_KIND = "pods";
 function ClusterPage({ route: route2, discovery }) {
-  return /* @__PURE__ */ h12(Fragment7, null, /* @__PURE__ */ h12(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h12(ObjectTable, { route: route2, discovery, id: route2.kind || DEFAULT_KIND, moment: "" }));
+  return /* @__PURE__ */ h13(Fragment7, null, /* @__PURE__ */ h13(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h13(ObjectTable, { route: route2, discovery, id: route2.kind || DEFAULT_KIND, moment: "" }));
 }
 function ObjectToolbar({ route: route2, discovery }) {
   const id = route2.kind || DEFAULT_KIND;
   const kind = discovery.kinds.find((each) => each.id === id);
-  return /* @__PURE__ */ h12("div", { class: "toolbar" }, /* @__PURE__ */ h12(KindSelect, { kinds: discovery.kinds, value: id }), /* @__PURE__ */ h12(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), /* @__PURE__ */ h12(FilterInput, { value: route2.filter, example: "app=web !running" }), /* @__PURE__ */ h12(Toggle, { label: "All columns", route: route2, field: "wide" }));
+  return /* @__PURE__ */ h13("div", { class: "toolbar" }, /* @__PURE__ */ h13(KindSelect, { kinds: discovery.kinds, value: id }), /* @__PURE__ */ h13(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), /* @__PURE__ */ h13(FilterInput, { value: route2.filter, example: "app=web !running" }), /* @__PURE__ */ h13(Toggle, { label: "All columns", route: route2, field: "wide" }));
 }
 
 // src/main/typescript/keys/keys-page.tsx
-import { Fragment as Fragment9, h as h14 } from "preact";
+import { Fragment as Fragment9, h as h15 } from "preact";
 
 // src/main/typescript/api/keys.ts
 function storeRequest(name, query) {
@@ -1385,7 +1457,7 @@ function storeRequest(name, query) {
 }
 
 // src/main/typescript/keys/key-panel.tsx
-import { Fragment as Fragment8, h as h13 } from "preact";
+import { Fragment as Fragment8, h as h14 } from "preact";
 import { useMemo as useMemo3 } from "preact/hooks";
 
 // src/main/typescript/model/values.ts
@@ -1486,7 +1558,7 @@ function KeyPanel({ route: route2 }) {
   const { value: found, error } = useLoaded(...storeRequest("value", { key: route2.open }), {
     everyMillis: 2e3
   });
-  return /* @__PURE__ */ h13(Panel, { kicker: "Key", title: route2.open }, found ? /* @__PURE__ */ h13("div", { class: "panel-body" }, found.value ? /* @__PURE__ */ h13(Fragment8, null, /* @__PURE__ */ h13(
+  return /* @__PURE__ */ h14(Panel, { kicker: "Key", title: route2.open }, found ? /* @__PURE__ */ h14("div", { class: "panel-body" }, found.value ? /* @__PURE__ */ h14(Fragment8, null, /* @__PURE__ */ h14(
     Facts,
     {
       facts: [
@@ -1496,32 +1568,32 @@ function KeyPanel({ route: route2 }) {
         ["Lease", found.lease]
       ]
     }
-  ), found.value.size > 0 && /* @__PURE__ */ h13("pre", { class: "yaml value" }, displayed(found.value)), isCut(found.value) && /* @__PURE__ */ h13("p", { class: "muted" }, "Only the first 64 KiB are shown.")) : /* @__PURE__ */ h13("p", { class: "callout warn" }, "This key does not exist now."), /* @__PURE__ */ h13("h3", null, "Versions"), /* @__PURE__ */ h13(Versions, { route: route2, revision: found.revision })) : /* @__PURE__ */ h13(Pending, { error }));
+  ), found.value.size > 0 && /* @__PURE__ */ h14("pre", { class: "yaml value" }, displayed(found.value)), isCut(found.value) && /* @__PURE__ */ h14("p", { class: "muted" }, "Only the first 64 KiB are shown.")) : /* @__PURE__ */ h14("p", { class: "callout warn" }, "This key does not exist now."), /* @__PURE__ */ h14("h3", null, "Versions"), /* @__PURE__ */ h14(Versions, { route: route2, revision: found.revision })) : /* @__PURE__ */ h14(Pending, { error }));
 }
 function Versions({ route: route2, revision }) {
   const request = storeRequest("versions", { key: route2.open, from: route2.at });
   const { value, error } = useLoaded(...request, { version: revision });
   const complete = value?.items.at(-1)?.type === "Added";
-  return /* @__PURE__ */ h13(Fragment8, null, route2.at && /* @__PURE__ */ h13("a", { href: hashOf({ ...route2, at: "" }) }, "Start at the newest version"), value?.items.map((change) => /* @__PURE__ */ h13(Version, { key: change.position, change })) ?? /* @__PURE__ */ h13(Pending, { error }), value?.next && /* @__PURE__ */ h13("a", { href: hashOf({ ...route2, at: value.next }) }, "Older versions"), value && !value.next && !complete && value.compactRevision > 0 && /* @__PURE__ */ h13("p", { class: "muted" }, "Changes up to revision ", value.compactRevision, " have been compacted."));
+  return /* @__PURE__ */ h14(Fragment8, null, route2.at && /* @__PURE__ */ h14("a", { href: hashOf({ ...route2, at: "" }) }, "Start at the newest version"), value?.items.map((change) => /* @__PURE__ */ h14(Version, { key: change.position, change })) ?? /* @__PURE__ */ h14(Pending, { error }), value?.next && /* @__PURE__ */ h14("a", { href: hashOf({ ...route2, at: value.next }) }, "Older versions"), value && !value.next && !complete && value.compactRevision > 0 && /* @__PURE__ */ h14("p", { class: "muted" }, "Changes up to revision ", value.compactRevision, " have been compacted."));
 }
 function Version({ change }) {
   const { before, value } = change;
   const hunks = useMemo3(() => diff(before, value), [change.position]);
   const cut = [before, value].some((each) => each && isCut(each));
-  return /* @__PURE__ */ h13("section", { "aria-label": `Revision ${change.revision}` }, /* @__PURE__ */ h13("h4", { class: "change-heading" }, change.time && /* @__PURE__ */ h13(ChangeTime, { change }), /* @__PURE__ */ h13(ChangeType, { type: change.type }), /* @__PURE__ */ h13(KeyAuthor, { change }), /* @__PURE__ */ h13("span", { class: "muted" }, "revision ", change.revision)), hunks.length > 0 && /* @__PURE__ */ h13("div", { class: "diff value" }, hunks.map(({ sign, lines: lines2 }) => {
+  return /* @__PURE__ */ h14("section", { "aria-label": `Revision ${change.revision}` }, /* @__PURE__ */ h14("h4", { class: "change-heading" }, change.time && /* @__PURE__ */ h14(ChangeTime, { change }), /* @__PURE__ */ h14(ChangeType, { type: change.type }), /* @__PURE__ */ h14(KeyAuthor, { change }), /* @__PURE__ */ h14("span", { class: "muted" }, "revision ", change.revision)), hunks.length > 0 && /* @__PURE__ */ h14("div", { class: "diff value" }, hunks.map(({ sign, lines: lines2 }) => {
     const Lines = sign === "-" ? "del" : sign === "+" ? "ins" : "code";
-    return /* @__PURE__ */ h13(Lines, null, lines2.join("\n"));
-  })), cut && /* @__PURE__ */ h13("p", { class: "muted" }, "Only the first 64 KiB are compared."), !cut && value && hunks.length === 0 && /* @__PURE__ */ h13("p", { class: "muted" }, before?.base64 === value.base64 ? "The same value." : "Only its formatting differs."));
+    return /* @__PURE__ */ h14(Lines, null, lines2.join("\n"));
+  })), cut && /* @__PURE__ */ h14("p", { class: "muted" }, "Only the first 64 KiB are compared."), !cut && value && hunks.length === 0 && /* @__PURE__ */ h14("p", { class: "muted" }, before?.base64 === value.base64 ? "The same value." : "Only its formatting differs."));
 }
 function KeyAuthor({ change: { storeUser, user } }) {
-  return /* @__PURE__ */ h13("span", null, /* @__PURE__ */ h13("span", { class: "name" }, storeUser), " ", user && /* @__PURE__ */ h13("span", { class: "muted" }, "for ", user));
+  return /* @__PURE__ */ h14("span", null, /* @__PURE__ */ h14("span", { class: "name" }, storeUser), " ", user && /* @__PURE__ */ h14("span", { class: "muted" }, "for ", user));
 }
 
 // src/main/typescript/keys/keys-page.tsx
 var REFRESH = { everyMillis: 1e4 };
 function KeysPage({ route: route2 }) {
   const { view, prefix } = route2;
-  return /* @__PURE__ */ h14(Fragment9, null, /* @__PURE__ */ h14("div", { class: "toolbar" }, /* @__PURE__ */ h14(
+  return /* @__PURE__ */ h15(Fragment9, null, /* @__PURE__ */ h15("div", { class: "toolbar" }, /* @__PURE__ */ h15(
     Tabs,
     {
       label: "Views",
@@ -1529,14 +1601,14 @@ function KeysPage({ route: route2 }) {
       field: "view",
       names: ["Present", "Changes", "Deletions"]
     }
-  ), /* @__PURE__ */ h14(
+  ), /* @__PURE__ */ h15(
     "button",
     {
       "aria-disabled": !prefix,
       onClick: () => enter(prefix.replace(/(^\/)?[^/]*\/?$/, ""))
     },
     "Up"
-  ), /* @__PURE__ */ h14(
+  ), /* @__PURE__ */ h15(
     "input",
     {
       key: prefix,
@@ -1551,7 +1623,7 @@ function KeysPage({ route: route2 }) {
         if (event.key === "Enter") enter(event.currentTarget.value);
       }
     }
-  )), view === "changes" || view === "deletions" ? /* @__PURE__ */ h14(Changes, { route: route2, view }) : /* @__PURE__ */ h14(Present, { route: route2 }));
+  )), view === "changes" || view === "deletions" ? /* @__PURE__ */ h15(Changes, { route: route2, view }) : /* @__PURE__ */ h15(Present, { route: route2 }));
 }
 function enter(prefix) {
   navigate({ prefix, from: "", open: "", at: "" });
@@ -1563,7 +1635,7 @@ function Present({ route: route2 }) {
     ...REFRESH,
     version: route2.open
   });
-  return /* @__PURE__ */ h14(
+  return /* @__PURE__ */ h15(
     KeyTable,
     {
       route: route2,
@@ -1573,7 +1645,7 @@ function Present({ route: route2 }) {
         {
           title: "Key",
           width: "minmax(220px, 1fr)",
-          cell: ({ key }) => /* @__PURE__ */ h14(KeyName, { name: key, prefix })
+          cell: ({ key }) => /* @__PURE__ */ h15(KeyName, { name: key, prefix })
         },
         {
           title: "Contains",
@@ -1593,28 +1665,28 @@ function Changes({ route: route2, view }) {
   const { prefix, from } = route2;
   const { value, error } = useLoaded(...storeRequest(view, { prefix, from }), from ? {} : REFRESH);
   const items = value?.items.map((change) => ({ key: change.position, change })) ?? [];
-  return /* @__PURE__ */ h14(
+  return /* @__PURE__ */ h15(
     KeyTable,
     {
       route: route2,
       label: view === "changes" ? "Changes" : "Deletions",
       loaded: { value: value && { ...value, items }, error },
       columns: [
-        { title: "Time", width: "160px", cell: ({ change }) => /* @__PURE__ */ h14(ChangeTime, { change }) },
+        { title: "Time", width: "160px", cell: ({ change }) => /* @__PURE__ */ h15(ChangeTime, { change }) },
         {
           title: "Change",
           width: "104px",
-          cell: ({ change }) => /* @__PURE__ */ h14(ChangeType, { type: change.type })
+          cell: ({ change }) => /* @__PURE__ */ h15(ChangeType, { type: change.type })
         },
         {
           title: "Key",
           width: "minmax(220px, 3fr)",
-          cell: ({ change }) => /* @__PURE__ */ h14(KeyName, { name: change.key, prefix })
+          cell: ({ change }) => /* @__PURE__ */ h15(KeyName, { name: change.key, prefix })
         },
         {
           title: "By",
           width: "minmax(130px, 1fr)",
-          cell: ({ change }) => /* @__PURE__ */ h14(KeyAuthor, { change })
+          cell: ({ change }) => /* @__PURE__ */ h15(KeyAuthor, { change })
         }
       ],
       open: route2.open && route2.at,
@@ -1624,29 +1696,29 @@ function Changes({ route: route2, view }) {
 }
 function KeyName({ name, prefix }) {
   const shared = name.startsWith(prefix) ? prefix : "";
-  return /* @__PURE__ */ h14("span", { title: name }, /* @__PURE__ */ h14("span", { class: "muted" }, shared), /* @__PURE__ */ h14("span", { class: "name" }, name.slice(shared.length)));
+  return /* @__PURE__ */ h15("span", { title: name }, /* @__PURE__ */ h15("span", { class: "muted" }, shared), /* @__PURE__ */ h15("span", { class: "name" }, name.slice(shared.length)));
 }
 function KeyTable(props) {
   const { route: route2, label } = props;
   const { value, error } = props.loaded;
-  return /* @__PURE__ */ h14(Fragment9, null, /* @__PURE__ */ h14("div", { class: "split" }, /* @__PURE__ */ h14(
+  return /* @__PURE__ */ h15(Fragment9, null, /* @__PURE__ */ h15("div", { class: "split" }, /* @__PURE__ */ h15(
     Grid,
     {
       ...props,
       rows: value?.items ?? [],
       query: [label, route2.prefix, route2.from].join(" ")
     },
-    value ? /* @__PURE__ */ h14(Notice, { title: `No ${label.toLowerCase()}` }, value.next && "The next page searches older changes.") : /* @__PURE__ */ h14(Pending, { error })
-  ), route2.open && /* @__PURE__ */ h14(KeyPanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h14(Footer, null, value && error && /* @__PURE__ */ h14(Status, { tone: "bad" }, "Out of date: ", error.message), props.total && /* @__PURE__ */ h14("span", { id: "count" }, props.total), value?.partial && /* @__PURE__ */ h14(Status, { tone: "warn" }, "Only the keys that you may read"), route2.from && /* @__PURE__ */ h14("a", { href: hashOf({ ...route2, from: "" }) }, "First page"), value?.next && /* @__PURE__ */ h14("a", { href: hashOf({ ...route2, from: value.next }) }, "Next page")));
+    value ? /* @__PURE__ */ h15(Notice, { title: `No ${label.toLowerCase()}` }, value.next && "The next page searches older changes.") : /* @__PURE__ */ h15(Pending, { error })
+  ), route2.open && /* @__PURE__ */ h15(KeyPanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h15(Footer, null, value && error && /* @__PURE__ */ h15(Status, { tone: "bad" }, "Out of date: ", error.message), props.total && /* @__PURE__ */ h15("span", { id: "count" }, props.total), value?.partial && /* @__PURE__ */ h15(Status, { tone: "warn" }, "Only the keys that you may read"), route2.from && /* @__PURE__ */ h15("a", { href: hashOf({ ...route2, from: "" }) }, "First page"), value?.next && /* @__PURE__ */ h15("a", { href: hashOf({ ...route2, from: value.next }) }, "Next page")));
 }
 
 // src/main/typescript/sign-in.tsx
-import { Fragment as Fragment10, h as h15 } from "preact";
+import { Fragment as Fragment10, h as h16 } from "preact";
 import { useState as useState5 } from "preact/hooks";
 function SignIn() {
   const reason = useObservable(signInReason);
   const [token, setToken] = useState5("");
-  return /* @__PURE__ */ h15("main", { class: "sign-in" }, /* @__PURE__ */ h15(
+  return /* @__PURE__ */ h16("main", { class: "sign-in" }, /* @__PURE__ */ h16(
     "form",
     {
       onSubmit: (event) => {
@@ -1654,10 +1726,10 @@ function SignIn() {
         void signInWithToken(token.trim());
       }
     },
-    /* @__PURE__ */ h15("img", { src: "icon.svg", alt: "", width: 40, height: 40 }),
-    /* @__PURE__ */ h15("h1", null, "Sign in to Leme"),
-    reason && /* @__PURE__ */ h15("p", { class: "callout warn", role: "alert" }, reason),
-    BARE_STORE ? /* @__PURE__ */ h15("p", { class: "muted" }, "Start ", /* @__PURE__ */ h15("code", null, "leme console"), " again, and open the link that it prints.") : /* @__PURE__ */ h15(Fragment10, null, /* @__PURE__ */ h15("p", { class: "muted" }, "Open the link that ", /* @__PURE__ */ h15("code", null, "leme console"), " prints, or paste a token that the gateway accepts. The console can do what that user may do."), /* @__PURE__ */ h15("label", null, "Bearer token", /* @__PURE__ */ h15(
+    /* @__PURE__ */ h16("img", { src: "icon.svg", alt: "", width: 40, height: 40 }),
+    /* @__PURE__ */ h16("h1", null, "Sign in to Leme"),
+    reason && /* @__PURE__ */ h16("p", { class: "callout warn", role: "alert" }, reason),
+    BARE_STORE ? /* @__PURE__ */ h16("p", { class: "muted" }, "Start ", /* @__PURE__ */ h16("code", null, "leme console"), " again, and open the link that it prints.") : /* @__PURE__ */ h16(Fragment10, null, /* @__PURE__ */ h16("p", { class: "muted" }, "Open the link that ", /* @__PURE__ */ h16("code", null, "leme console"), " prints, or paste a token that the gateway accepts. The console can do what that user may do."), /* @__PURE__ */ h16("label", null, "Bearer token", /* @__PURE__ */ h16(
       "input",
       {
         type: "password",
@@ -1667,12 +1739,12 @@ function SignIn() {
         value: token,
         onInput: (event) => setToken(event.currentTarget.value)
       }
-    )), /* @__PURE__ */ h15("button", { class: "primary" }, "Sign in"))
+    )), /* @__PURE__ */ h16("button", { class: "primary" }, "Sign in"))
   ));
 }
 
 // src/main/typescript/store/store-page.tsx
-import { h as h19 } from "preact";
+import { h as h20 } from "preact";
 
 // src/main/typescript/model/samples.ts
 var WINDOW_SECONDS = 300;
@@ -1751,12 +1823,12 @@ function quantile(rank, { count, buckets }, bounds) {
 }
 
 // src/main/typescript/store/plots.tsx
-import { h as h17 } from "preact";
-import { useLayoutEffect as useLayoutEffect6, useState as useState7 } from "preact/hooks";
+import { h as h18 } from "preact";
+import { useLayoutEffect as useLayoutEffect7, useState as useState7 } from "preact/hooks";
 
 // src/main/typescript/store/plot.tsx
-import { h as h16 } from "preact";
-import { useLayoutEffect as useLayoutEffect5, useRef as useRef4, useState as useState6 } from "preact/hooks";
+import { h as h17 } from "preact";
+import { useLayoutEffect as useLayoutEffect6, useRef as useRef4, useState as useState6 } from "preact/hooks";
 import uPlot from "uplot";
 
 // src/main/typescript/ui/theme.ts
@@ -1792,7 +1864,7 @@ function Plot(props) {
   const plot = useRef4();
   const [pointed, setPointed] = useState6(null);
   const currentTheme = useObservable(theme);
-  useLayoutEffect5(() => {
+  useLayoutEffect6(() => {
     const element = frame.current;
     if (!element) return;
     const made = new uPlot(options(props, element, setPointed), [], element);
@@ -1806,13 +1878,13 @@ function Plot(props) {
       made.destroy();
     };
   }, [currentTheme]);
-  useLayoutEffect5(() => {
+  useLayoutEffect6(() => {
     const values = lines2.map(({ field }) => samples.map((sample) => sample[field]));
     plot.current?.setData([samples.map(({ seconds }) => seconds), ...values]);
   }, [samples, currentTheme]);
-  return /* @__PURE__ */ h16("figure", { class: "card" }, /* @__PURE__ */ h16("figcaption", null, props.title), samples.length > 1 && samples.every((sample) => lines2.every(({ field }) => sample[field] === null)) && /* @__PURE__ */ h16("p", { class: "muted no-values" }, props.empty), /* @__PURE__ */ h16("div", { class: "plot", ref: frame, "aria-hidden": true }), /* @__PURE__ */ h16("ul", { class: "legend" }, lines2.map(({ label, field, colour, dashed }) => {
+  return /* @__PURE__ */ h17("figure", { class: "card" }, /* @__PURE__ */ h17("figcaption", null, props.title), samples.length > 1 && samples.every((sample) => lines2.every(({ field }) => sample[field] === null)) && /* @__PURE__ */ h17("p", { class: "muted no-values" }, props.empty), /* @__PURE__ */ h17("div", { class: "plot", ref: frame, "aria-hidden": true }), /* @__PURE__ */ h17("ul", { class: "legend" }, lines2.map(({ label, field, colour, dashed }) => {
     const value = samples.at(pointed ?? -1)?.[field] ?? null;
-    return /* @__PURE__ */ h16("li", null, /* @__PURE__ */ h16("i", { class: dashed ? "dashed" : void 0, style: { color: `var(${colour})` } }), /* @__PURE__ */ h16("span", { class: "muted" }, label), " ", value === null ? "\u2013" : format(value));
+    return /* @__PURE__ */ h17("li", null, /* @__PURE__ */ h17("i", { class: dashed ? "dashed" : void 0, style: { color: `var(${colour})` } }), /* @__PURE__ */ h17("span", { class: "muted" }, label), " ", value === null ? "\u2013" : format(value));
   })));
 }
 function options({ lines: lines2, format }, element, point) {
@@ -1893,11 +1965,11 @@ function Plots({ store }) {
   const { name } = store.metadata;
   const { value: first } = useLoaded(name, (signal) => listStores(signal, true));
   const [own, setOwn] = useState7([]);
-  useLayoutEffect6(() => setOwn([...own, store].slice(-WINDOW_SECONDS)), [store]);
+  useLayoutEffect7(() => setOwn([...own, store].slice(-WINDOW_SECONDS)), [store]);
   const recent = first?.find(({ metadata }) => metadata.name === name)?.recent ?? [];
   const having = (field) => samplesOf([...recent, ...own].filter((each) => each[field]));
   const calls = having("calls");
-  return /* @__PURE__ */ h17("div", { class: "cards plots" }, /* @__PURE__ */ h17(
+  return /* @__PURE__ */ h18("div", { class: "cards plots" }, /* @__PURE__ */ h18(
     Plot,
     {
       title: "Revisions a second",
@@ -1905,7 +1977,7 @@ function Plots({ store }) {
       samples: having("revision"),
       format: formatRate
     }
-  ), isFollower(store) && /* @__PURE__ */ h17(
+  ), isFollower(store) && /* @__PURE__ */ h18(
     Plot,
     {
       title: "Lag behind the source",
@@ -1913,7 +1985,7 @@ function Plots({ store }) {
       samples: having("follow"),
       format: formatSeconds
     }
-  ), store.calls && /* @__PURE__ */ h17(
+  ), store.calls && /* @__PURE__ */ h18(
     Plot,
     {
       title: "This gateway's calls a second",
@@ -1921,7 +1993,7 @@ function Plots({ store }) {
       samples: calls,
       format: formatRate
     }
-  ), store.calls ? /* @__PURE__ */ h17(
+  ), store.calls ? /* @__PURE__ */ h18(
     Plot,
     {
       title: "Latency of those calls",
@@ -1930,7 +2002,7 @@ function Plots({ store }) {
       format: formatSeconds,
       empty: "No calls in this time"
     }
-  ) : /* @__PURE__ */ h17(
+  ) : /* @__PURE__ */ h18(
     Plot,
     {
       title: "Disk syncs of the slowest member",
@@ -1943,13 +2015,13 @@ function Plots({ store }) {
 }
 
 // src/main/typescript/store/top-section.tsx
-import { Fragment as Fragment11, h as h18 } from "preact";
+import { Fragment as Fragment11, h as h19 } from "preact";
 function TopSection({ route: route2, store }) {
   const sort = route2.tab === "space" ? "bytes" : "count";
   const { value, error } = useLoaded(`${store} ${sort}`, (signal) => getTop(store, sort, signal), {
     everyMillis: 2e3
   });
-  return /* @__PURE__ */ h18("section", { "aria-labelledby": "top-title" }, /* @__PURE__ */ h18("div", { class: "section-heading" }, /* @__PURE__ */ h18("h2", { id: "top-title" }, "Top"), /* @__PURE__ */ h18(
+  return /* @__PURE__ */ h19("section", { "aria-labelledby": "top-title" }, /* @__PURE__ */ h19("div", { class: "section-heading" }, /* @__PURE__ */ h19("h2", { id: "top-title" }, "Top"), /* @__PURE__ */ h19(
     Tabs,
     {
       label: "Top",
@@ -1957,13 +2029,13 @@ function TopSection({ route: route2, store }) {
       field: "tab",
       names: ["Writes", "Reads", "Watches", "Space"]
     }
-  )), value?.warnings?.map((warning) => /* @__PURE__ */ h18("p", { class: "callout warn" }, warning)), value ? /* @__PURE__ */ h18("div", { class: "cards pairs" }, /* @__PURE__ */ h18(Charts, { top: value, tab: route2.tab })) : /* @__PURE__ */ h18(Pending, { error }));
+  )), value?.warnings?.map((warning) => /* @__PURE__ */ h19("p", { class: "callout warn" }, warning)), value ? /* @__PURE__ */ h19("div", { class: "cards pairs" }, /* @__PURE__ */ h19(Charts, { top: value, tab: route2.tab })) : /* @__PURE__ */ h19(Pending, { error }));
 }
 function Charts({ top, tab }) {
-  if (tab === "space") return /* @__PURE__ */ h18(Space, { top });
-  if (tab !== "reads" && tab !== "watches") return /* @__PURE__ */ h18(Rankings, { top, of: top.writes });
-  if (!top.gateway) return /* @__PURE__ */ h18(Rankings, { top, of: top[tab] });
-  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18(Rankings, { top, of: top.gateway[tab], source: " at the gateway" }), /* @__PURE__ */ h18(Rankings, { top, of: top[tab], source: " at the store" }));
+  if (tab === "space") return /* @__PURE__ */ h19(Space, { top });
+  if (tab !== "reads" && tab !== "watches") return /* @__PURE__ */ h19(Rankings, { top, of: top.writes });
+  if (!top.gateway) return /* @__PURE__ */ h19(Rankings, { top, of: top[tab] });
+  return /* @__PURE__ */ h19(Fragment11, null, /* @__PURE__ */ h19(Rankings, { top, of: top.gateway[tab], source: " at the gateway" }), /* @__PURE__ */ h19(Rankings, { top, of: top[tab], source: " at the store" }));
 }
 function Rankings({ top, of, source = "" }) {
   const rates = ({ perSecond, bytesPerSecond }) => ({
@@ -1978,7 +2050,7 @@ function Rankings({ top, of, source = "" }) {
     note: row.client
   }));
   const empty = "Nothing in the last seconds.";
-  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18(Bars, { title: `Prefixes${source}`, bars: prefixes, empty }), /* @__PURE__ */ h18(Bars, { title: `Clients${source}`, bars: clients, empty }));
+  return /* @__PURE__ */ h19(Fragment11, null, /* @__PURE__ */ h19(Bars, { title: `Prefixes${source}`, bars: prefixes, empty }), /* @__PURE__ */ h19(Bars, { title: `Clients${source}`, bars: clients, empty }));
 }
 function Space({ top }) {
   const { space } = top;
@@ -1990,14 +2062,14 @@ function Space({ top }) {
   })).sort((a, b) => b.size - a.size);
   const caveat = space?.complete === false ? ", so far" : space?.sampled ? ", estimated" : "";
   const empty = space ? "No keys." : "Not measured yet.";
-  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18(Bars, { title: `Present values${caveat}`, bars: bars("bytes"), empty }), /* @__PURE__ */ h18(Bars, { title: `Their history${caveat}`, bars: bars("historyBytes"), empty }));
+  return /* @__PURE__ */ h19(Fragment11, null, /* @__PURE__ */ h19(Bars, { title: `Present values${caveat}`, bars: bars("bytes"), empty }), /* @__PURE__ */ h19(Bars, { title: `Their history${caveat}`, bars: bars("historyBytes"), empty }));
 }
 function below(top, prefix) {
   return prefix.startsWith(top.prefix) && prefix.slice(top.prefix.length) || prefix;
 }
 function Bars({ title, bars = [], empty }) {
   const largest = Math.max(Number.MIN_VALUE, ...bars.map(({ size }) => size));
-  return /* @__PURE__ */ h18("figure", { class: "card" }, /* @__PURE__ */ h18("figcaption", null, title), bars.length === 0 && /* @__PURE__ */ h18("p", { class: "muted" }, empty), /* @__PURE__ */ h18("ol", { class: "bars" }, bars.map(({ label, note, size, value, detail }) => /* @__PURE__ */ h18("li", null, /* @__PURE__ */ h18("span", { class: "bar", title: label, style: { "--share": `${100 * size / largest}%` } }, label, " ", /* @__PURE__ */ h18("span", { class: "muted" }, note)), /* @__PURE__ */ h18("span", null, value), /* @__PURE__ */ h18("span", { class: "muted" }, detail)))));
+  return /* @__PURE__ */ h19("figure", { class: "card" }, /* @__PURE__ */ h19("figcaption", null, title), bars.length === 0 && /* @__PURE__ */ h19("p", { class: "muted" }, empty), /* @__PURE__ */ h19("ol", { class: "bars" }, bars.map(({ label, note, size, value, detail }) => /* @__PURE__ */ h19("li", null, /* @__PURE__ */ h19("span", { class: "bar", title: label, style: { "--share": `${100 * size / largest}%` } }, label, " ", /* @__PURE__ */ h19("span", { class: "muted" }, note)), /* @__PURE__ */ h19("span", null, value), /* @__PURE__ */ h19("span", { class: "muted" }, detail)))));
 }
 
 // src/main/typescript/store/store-page.tsx
@@ -2009,40 +2081,40 @@ var PHASES = {
 function StorePage({ route: route2 }) {
   const { value: stores, error } = useLoaded("stores", listStores, { everyMillis: 1e3 });
   const store = stores?.find(({ metadata }) => metadata.name === route2.store) ?? stores?.[0];
-  if (!stores || !store) return /* @__PURE__ */ h19(Pending, { error });
+  if (!stores || !store) return /* @__PURE__ */ h20(Pending, { error });
   const { name } = store.metadata;
-  return /* @__PURE__ */ h19("div", { class: "dashboard" }, stores.length > 1 && /* @__PURE__ */ h19("label", null, "Store", /* @__PURE__ */ h19("select", { value: name, onChange: (event) => navigate({ store: event.currentTarget.value }) }, stores.map(({ metadata }) => /* @__PURE__ */ h19("option", null, metadata.name)))), [...error?.status ? [error.message] : [], ...store.errors ?? []].map((text) => /* @__PURE__ */ h19("p", { class: "callout bad" }, text)), isFollower(store) && /* @__PURE__ */ h19(Source, { follow: store.follow }), /* @__PURE__ */ h19("div", { class: "overview" }, /* @__PURE__ */ h19(Figures, { store }), /* @__PURE__ */ h19(Members, { store })), /* @__PURE__ */ h19(Plots, { key: name, store }), store.follow?.phase !== "IMPORTING" && /* @__PURE__ */ h19(TopSection, { route: route2, store: name }));
+  return /* @__PURE__ */ h20("div", { class: "dashboard" }, stores.length > 1 && /* @__PURE__ */ h20("label", null, "Store", /* @__PURE__ */ h20("select", { value: name, onChange: (event) => navigate({ store: event.currentTarget.value }) }, stores.map(({ metadata }) => /* @__PURE__ */ h20("option", null, metadata.name)))), [...error?.status ? [error.message] : [], ...store.errors ?? []].map((text) => /* @__PURE__ */ h20("p", { class: "callout bad" }, text)), isFollower(store) && /* @__PURE__ */ h20(Source, { follow: store.follow }), /* @__PURE__ */ h20("div", { class: "overview" }, /* @__PURE__ */ h20(Figures, { store }), /* @__PURE__ */ h20(Members, { store })), /* @__PURE__ */ h20(Plots, { key: name, store }), store.follow?.phase !== "IMPORTING" && /* @__PURE__ */ h20(TopSection, { route: route2, store: name }));
 }
 function Figures({ store }) {
   const { members = [], leader, revision, sizeBytes, quotaBytes = 0 } = store;
   const used = Math.max(0, ...members.map(({ status }) => status?.sizeBytes ?? 0)) / quotaBytes;
   const leading = members.find(({ id }) => id === leader);
   const figures = [
-    ["Leader", leader ? leading?.name ?? leader : /* @__PURE__ */ h19(Status, { tone: "bad" }, "None")],
+    ["Leader", leader ? leading?.name ?? leader : /* @__PURE__ */ h20(Status, { tone: "bad" }, "None")],
     ["Revision", revision ? formatCount(Number(revision)) : "\u2013"],
     ["Size", sizeBytes === void 0 ? "\u2013" : formatBytes(sizeBytes)]
   ];
-  return /* @__PURE__ */ h19("dl", { class: "card figures" }, figures.map(([name, value]) => /* @__PURE__ */ h19("div", null, /* @__PURE__ */ h19("dt", null, name), /* @__PURE__ */ h19("dd", null, value))), /* @__PURE__ */ h19("div", { class: "quota" }, /* @__PURE__ */ h19("dt", null, "Quota"), quotaBytes > 0 ? /* @__PURE__ */ h19("dd", null, /* @__PURE__ */ h19("meter", { "aria-label": "Quota", value: used, low: 0.8, high: 0.95, optimum: 0 }), Math.round(100 * used), "% of ", formatBytes(quotaBytes)) : /* @__PURE__ */ h19("dd", null, "No limit reported")));
+  return /* @__PURE__ */ h20("dl", { class: "card figures" }, figures.map(([name, value]) => /* @__PURE__ */ h20("div", null, /* @__PURE__ */ h20("dt", null, name), /* @__PURE__ */ h20("dd", null, value))), /* @__PURE__ */ h20("div", { class: "quota" }, /* @__PURE__ */ h20("dt", null, "Quota"), quotaBytes > 0 ? /* @__PURE__ */ h20("dd", null, /* @__PURE__ */ h20("meter", { "aria-label": "Quota", value: used, low: 0.8, high: 0.95, optimum: 0 }), Math.round(100 * used), "% of ", formatBytes(quotaBytes)) : /* @__PURE__ */ h20("dd", null, "No limit reported")));
 }
 function Members({ store }) {
   const { members = [] } = store;
   const applied = Math.max(...members.map(({ status }) => status?.appliedIndex ?? 0));
   const hasSyncs = members.some(({ status }) => status?.syncs);
-  return /* @__PURE__ */ h19("div", { class: "card members" }, /* @__PURE__ */ h19("table", { "aria-label": "Members" }, /* @__PURE__ */ h19("thead", null, /* @__PURE__ */ h19("tr", null, ["Member", "State", "Revision", "Entries behind", "Term", "Size", "Version"].map(
-    (title) => /* @__PURE__ */ h19("th", { scope: "col" }, title)
-  ), hasSyncs && /* @__PURE__ */ h19("th", { scope: "col", title: "Since the member's start" }, "Sync p99"))), /* @__PURE__ */ h19("tbody", null, members.map((member) => /* @__PURE__ */ h19("tr", { key: member.id }, /* @__PURE__ */ h19("th", { scope: "row", class: "name", title: member.clientURLs?.join(", ") }, member.name || member.id), /* @__PURE__ */ h19("td", null, /* @__PURE__ */ h19(MemberState, { member, store })), /* @__PURE__ */ h19("td", null, member.status && formatCount(Number(member.status.revision))), /* @__PURE__ */ h19("td", null, member.status && formatCount(applied - member.status.appliedIndex)), /* @__PURE__ */ h19("td", null, member.status?.term), /* @__PURE__ */ h19("td", null, member.status && formatBytes(member.status.sizeBytes)), /* @__PURE__ */ h19("td", null, member.status?.version), hasSyncs && /* @__PURE__ */ h19("td", null, syncP99(member)))))));
+  return /* @__PURE__ */ h20("div", { class: "card members" }, /* @__PURE__ */ h20("table", { "aria-label": "Members" }, /* @__PURE__ */ h20("thead", null, /* @__PURE__ */ h20("tr", null, ["Member", "State", "Revision", "Entries behind", "Term", "Size", "Version"].map(
+    (title) => /* @__PURE__ */ h20("th", { scope: "col" }, title)
+  ), hasSyncs && /* @__PURE__ */ h20("th", { scope: "col", title: "Since the member's start" }, "Sync p99"))), /* @__PURE__ */ h20("tbody", null, members.map((member) => /* @__PURE__ */ h20("tr", { key: member.id }, /* @__PURE__ */ h20("th", { scope: "row", class: "name", title: member.clientURLs?.join(", ") }, member.name || member.id), /* @__PURE__ */ h20("td", null, /* @__PURE__ */ h20(MemberState, { member, store })), /* @__PURE__ */ h20("td", null, member.status && formatCount(Number(member.status.revision))), /* @__PURE__ */ h20("td", null, member.status && formatCount(applied - member.status.appliedIndex)), /* @__PURE__ */ h20("td", null, member.status?.term), /* @__PURE__ */ h20("td", null, member.status && formatBytes(member.status.sizeBytes)), /* @__PURE__ */ h20("td", null, member.status?.version), hasSyncs && /* @__PURE__ */ h20("td", null, syncP99(member)))))));
 }
 function MemberState({ member: { id, status, learner }, store }) {
   const role = id === store.leader ? "Leader" : learner ? "Learner" : "Follower";
   if (!status && !store.errors?.length)
-    return /* @__PURE__ */ h19(Status, { tone: "idle" }, role, ", not among the endpoints");
-  if (!status) return /* @__PURE__ */ h19(Status, { tone: "warn" }, role, ", not reached");
+    return /* @__PURE__ */ h20(Status, { tone: "idle" }, role, ", not among the endpoints");
+  if (!status) return /* @__PURE__ */ h20(Status, { tone: "warn" }, role, ", not reached");
   const errors = status.errors ?? [];
-  return /* @__PURE__ */ h19(Status, { tone: errors.length > 0 ? "bad" : "good" }, [role, ...errors].join(", "));
+  return /* @__PURE__ */ h20(Status, { tone: errors.length > 0 ? "bad" : "good" }, [role, ...errors].join(", "));
 }
 function Source({ follow }) {
   const { phase, problem, sourceEndpoints, sourceRevision, lagSeconds } = follow;
-  return /* @__PURE__ */ h19("section", { class: "card source", "aria-label": "Source" }, /* @__PURE__ */ h19("strong", null, /* @__PURE__ */ h19(Status, { tone: problem ? "bad" : phase === "FOLLOWING" ? "good" : "warn" }, PHASES[phase] ?? phase, " ", sourceEndpoints.join(", "))), /* @__PURE__ */ h19("span", null, "Lag ", formatSeconds(lagSeconds)), sourceRevision !== "0" && /* @__PURE__ */ h19("span", { class: "muted" }, "Last seen at revision ", formatCount(Number(sourceRevision))), problem && /* @__PURE__ */ h19("p", { class: "callout bad" }, problem));
+  return /* @__PURE__ */ h20("section", { class: "card source", "aria-label": "Source" }, /* @__PURE__ */ h20("strong", null, /* @__PURE__ */ h20(Status, { tone: problem ? "bad" : phase === "FOLLOWING" ? "good" : "warn" }, PHASES[phase] ?? phase, " ", sourceEndpoints.join(", "))), /* @__PURE__ */ h20("span", null, "Lag ", formatSeconds(lagSeconds)), sourceRevision !== "0" && /* @__PURE__ */ h20("span", { class: "muted" }, "Last seen at revision ", formatCount(Number(sourceRevision))), problem && /* @__PURE__ */ h20("p", { class: "callout bad" }, problem));
 }
 function syncP99({ status }) {
   const seconds = status?.syncs ? quantile(0.99, status.syncs, status.syncs.bucketSeconds) : null;
@@ -2050,10 +2122,10 @@ function syncP99({ status }) {
 }
 
 // src/main/typescript/history/history-page.tsx
-import { Fragment as Fragment16, h as h25 } from "preact";
+import { Fragment as Fragment16, h as h26 } from "preact";
 
 // src/main/typescript/history/changes-view.tsx
-import { Fragment as Fragment14, h as h22 } from "preact";
+import { Fragment as Fragment14, h as h23 } from "preact";
 import { useEffect as useEffect2, useMemo as useMemo4, useRef as useRef6, useState as useState10 } from "preact/hooks";
 
 // src/main/typescript/api/change-feed.ts
@@ -2134,12 +2206,12 @@ function distinct(changes) {
 }
 
 // src/main/typescript/history/change-panel.tsx
-import { Fragment as Fragment13, h as h21 } from "preact";
+import { Fragment as Fragment13, h as h22 } from "preact";
 import { useState as useState9 } from "preact/hooks";
 
 // src/main/typescript/history/undo-dialog.tsx
-import { Fragment as Fragment12, h as h20 } from "preact";
-import { useLayoutEffect as useLayoutEffect7, useRef as useRef5, useState as useState8 } from "preact/hooks";
+import { Fragment as Fragment12, h as h21 } from "preact";
+import { useLayoutEffect as useLayoutEffect8, useRef as useRef5, useState as useState8 } from "preact/hooks";
 
 // src/main/typescript/api/undo.ts
 var MAX_ATTEMPTS = 10;
@@ -2225,7 +2297,7 @@ function UndoDialog(props) {
   const risky = request?.method === "DELETE" || Boolean(plan?.conflicts?.length) || plan?.risky;
   const [acceptedPlan, setAcceptedPlan] = useState8();
   const blocked = sending || plan?.risky === true && acceptedPlan !== plan;
-  useLayoutEffect7(() => dialog.current?.showModal(), []);
+  useLayoutEffect8(() => dialog.current?.showModal(), []);
   async function confirm() {
     if (!plan || blocked) return;
     setSending(true);
@@ -2238,7 +2310,7 @@ function UndoDialog(props) {
       setSending(false);
     }
   }
-  return /* @__PURE__ */ h20(
+  return /* @__PURE__ */ h21(
     "dialog",
     {
       ref: dialog,
@@ -2246,8 +2318,8 @@ function UndoDialog(props) {
       onCancel: (event) => sending && event.preventDefault(),
       onClose: (event) => props.onClose(event.currentTarget.returnValue === "done")
     },
-    /* @__PURE__ */ h20("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
-    /* @__PURE__ */ h20("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h20("p", { class: "callout bad", role: "alert" }, failure), tried.value ? /* @__PURE__ */ h20(Preview, { ...tried.value, ...props }) : /* @__PURE__ */ h20(Pending, { error: tried.error }), request && plan?.risky && /* @__PURE__ */ h20("label", null, /* @__PURE__ */ h20(
+    /* @__PURE__ */ h21("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
+    /* @__PURE__ */ h21("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h21("p", { class: "callout bad", role: "alert" }, failure), tried.value ? /* @__PURE__ */ h21(Preview, { ...tried.value, ...props }) : /* @__PURE__ */ h21(Pending, { error: tried.error }), request && plan?.risky && /* @__PURE__ */ h21("label", null, /* @__PURE__ */ h21(
       "input",
       {
         type: "checkbox",
@@ -2255,7 +2327,7 @@ function UndoDialog(props) {
         onChange: (event) => setAcceptedPlan(event.currentTarget.checked ? plan : void 0)
       }
     ), " ", "Go ahead, although this may do harm that can't be undone")),
-    /* @__PURE__ */ h20("div", { class: "actions" }, /* @__PURE__ */ h20("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h20(
+    /* @__PURE__ */ h21("div", { class: "actions" }, /* @__PURE__ */ h21("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h21(
       "button",
       {
         class: risky ? "danger" : "primary",
@@ -2272,20 +2344,20 @@ function failureText({ status, message }) {
   return message;
 }
 function Preview({ plan, refusal, warnings, change }) {
-  return /* @__PURE__ */ h20(Fragment12, null, plan.request && /* @__PURE__ */ h20("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h20(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h20(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h20("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h20("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h20(Differences, { differences: plan.conflicts })) : null);
+  return /* @__PURE__ */ h21(Fragment12, null, plan.request && /* @__PURE__ */ h21("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h21(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h21(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h21("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h21("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h21(Fragment12, null, /* @__PURE__ */ h21("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h21(Differences, { differences: plan.conflicts })) : null);
 }
 
 // src/main/typescript/history/change-panel.tsx
 function ChangePanel({ route: route2 }) {
   const path = changePath(route2.open);
   const { value, error } = useLoaded(path, (signal) => json(path, { signal }));
-  return /* @__PURE__ */ h21(
+  return /* @__PURE__ */ h22(
     Panel,
     {
       kicker: value ? kickerOf(value.object) : "Change",
       title: value?.object.name ?? route2.open
     },
-    /* @__PURE__ */ h21("div", { class: "panel-body" }, value ? /* @__PURE__ */ h21(Details, { change: value }) : /* @__PURE__ */ h21(Pending, { error }))
+    /* @__PURE__ */ h22("div", { class: "panel-body" }, value ? /* @__PURE__ */ h22(Details, { change: value }) : /* @__PURE__ */ h22(Pending, { error }))
   );
 }
 function Details({ change }) {
@@ -2294,12 +2366,12 @@ function Details({ change }) {
   const before = String(BigInt(revision) - 1n);
   const { namespace, name } = object;
   const scope = { page: "timeline", kind: kindId(object), namespace, name };
-  return /* @__PURE__ */ h21(Fragment13, null, /* @__PURE__ */ h21("div", { class: "actions" }, /* @__PURE__ */ h21("button", { class: "primary", onClick: () => setUndo("asked") }, "Undo\u2026"), /* @__PURE__ */ h21("a", { class: "button", href: hashOf({ ...scope, view: "compare", from: before }) }, "Compare with now"), /* @__PURE__ */ h21(ObjectLinks, { change, before, after: revision })), /* @__PURE__ */ h21("div", { role: "status" }, undo === "done" && /* @__PURE__ */ h21("p", { class: "callout good" }, "The change has been undone.")), /* @__PURE__ */ h21(
+  return /* @__PURE__ */ h22(Fragment13, null, /* @__PURE__ */ h22("div", { class: "actions" }, /* @__PURE__ */ h22("button", { class: "primary", onClick: () => setUndo("asked") }, "Undo\u2026"), /* @__PURE__ */ h22("a", { class: "button", href: hashOf({ ...scope, view: "compare", from: before }) }, "Compare with now"), /* @__PURE__ */ h22(ObjectLinks, { change, before, after: revision })), /* @__PURE__ */ h22("div", { role: "status" }, undo === "done" && /* @__PURE__ */ h22("p", { class: "callout good" }, "The change has been undone.")), /* @__PURE__ */ h22(
     Facts,
     {
       facts: [
-        ["Change", /* @__PURE__ */ h21(ChangeType, { type: change.type })],
-        ["Time", change.time && /* @__PURE__ */ h21(ChangeTime, { change })],
+        ["Change", /* @__PURE__ */ h22(ChangeType, { type: change.type })],
+        ["Time", change.time && /* @__PURE__ */ h22(ChangeTime, { change })],
         ["Revision", revision],
         ["User", author.user],
         ["Store user", !author.user && author.storeUser],
@@ -2309,12 +2381,12 @@ function Details({ change }) {
         ["Audit ID", author.auditID]
       ]
     }
-  ), change.differences?.length ? /* @__PURE__ */ h21("h3", null, "Differences") : null, /* @__PURE__ */ h21(Differences, { ...change }), undo === "asked" && /* @__PURE__ */ h21(UndoDialog, { change, onClose: (done) => setUndo(done ? "done" : "offered") }));
+  ), change.differences?.length ? /* @__PURE__ */ h22("h3", null, "Differences") : null, /* @__PURE__ */ h22(Differences, { ...change }), undo === "asked" && /* @__PURE__ */ h22(UndoDialog, { change, onClose: (done) => setUndo(done ? "done" : "offered") }));
 }
 function ObjectLinks(props) {
   const { object, type } = props.change;
   const [kind, namespace, open] = [kindId(object), object.namespace, objectKey(object)];
-  const link = (label, at) => /* @__PURE__ */ h21(
+  const link = (label, at) => /* @__PURE__ */ h22(
     "a",
     {
       class: "button",
@@ -2322,7 +2394,7 @@ function ObjectLinks(props) {
     },
     label
   );
-  return /* @__PURE__ */ h21(Fragment13, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
+  return /* @__PURE__ */ h22(Fragment13, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
 }
 
 // src/main/typescript/history/changes-view.tsx
@@ -2330,23 +2402,23 @@ var COLUMNS = [
   {
     title: "Change",
     width: "104px",
-    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h22(ChangeType, { type: change.type })
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h23(ChangeType, { type: change.type })
   },
   {
     title: "Object",
     width: "minmax(220px, 3fr)",
-    cell: ({ change, folded }) => folded ? /* @__PURE__ */ h22("span", { class: "muted" }, "\u25B8 ", countOf(folded, "heartbeat")) : /* @__PURE__ */ h22(ObjectName, { object: change.object })
+    cell: ({ change, folded }) => folded ? /* @__PURE__ */ h23("span", { class: "muted" }, "\u25B8 ", countOf(folded, "heartbeat")) : /* @__PURE__ */ h23(ObjectName, { object: change.object })
   },
   {
     title: "By",
     width: "minmax(130px, 1.5fr)",
-    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h22(Author, { change })
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h23(Author, { change })
   }
 ];
 var SUMMARY = {
   title: "Differences",
   width: "minmax(140px, 4fr)",
-  cell: ({ change, folded }) => !folded && summary(change)
+  cell: ({ change, folded }) => !folded && summaryCell(change)
 };
 var WANTED_MATCHES = 20;
 var MAX_SEARCH_STEPS = 25;
@@ -2364,7 +2436,7 @@ function ChangesView({ route: route2, selection }) {
   const time = {
     title: "Time",
     width: `calc(${oldest?.time ? formatTime(oldest.time).length : 16}ch + 2 * var(--cell-padding))`,
-    cell: ({ change }) => /* @__PURE__ */ h22(ChangeTime, { change })
+    cell: ({ change }) => /* @__PURE__ */ h23(ChangeTime, { change })
   };
   const search = useMemo4(() => ({ steps: 0 }), [feed]);
   const searching = route2.filter !== "" && matching2.length < WANTED_MATCHES;
@@ -2376,7 +2448,7 @@ function ChangesView({ route: route2, selection }) {
     if (oldest && changes.length >= MAX_CHANGES) navigate({ at: oldest.revision });
     else if (!loading) void feed.loadOlder(stopped.current);
   }
-  return /* @__PURE__ */ h22(Fragment14, null, /* @__PURE__ */ h22("div", { class: "split" }, /* @__PURE__ */ h22(
+  return /* @__PURE__ */ h23(Fragment14, null, /* @__PURE__ */ h23("div", { class: "split" }, /* @__PURE__ */ h23(
     Grid,
     {
       label: "Changes",
@@ -2386,21 +2458,21 @@ function ChangesView({ route: route2, selection }) {
       onOpen: ({ key, folded }) => folded ? setUnfolded(/* @__PURE__ */ new Set([...unfolded, key])) : navigate({ open: key }),
       query: [selector, route2.at, route2.filter].join(" ")
     },
-    loading || error ? /* @__PURE__ */ h22(Pending, { error }) : /* @__PURE__ */ h22(Notice, { title: changes.length > 0 ? "Nothing matches the filter" : "No changes" }, older && "Older changes have not been searched yet.")
-  ), route2.open && /* @__PURE__ */ h22(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h22(Footer, null, /* @__PURE__ */ h22("span", { role: "status" }, error ? /* @__PURE__ */ h22(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h22(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h22("span", { id: "count" }, matching2.length < all.length && `${formatCount(matching2.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h22("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
+    loading || error ? /* @__PURE__ */ h23(Pending, { error }) : /* @__PURE__ */ h23(Notice, { title: changes.length > 0 ? "Nothing matches the filter" : "No changes" }, older && "Older changes have not been searched yet.")
+  ), route2.open && /* @__PURE__ */ h23(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h23(Footer, null, /* @__PURE__ */ h23("span", { role: "status" }, error ? /* @__PURE__ */ h23(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h23(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h23("span", { id: "count" }, matching2.length < all.length && `${formatCount(matching2.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h23("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
 }
 
 // src/main/typescript/history/compare-view.tsx
-import { Fragment as Fragment15, h as h23 } from "preact";
+import { Fragment as Fragment15, h as h24 } from "preact";
 import { useMemo as useMemo5 } from "preact/hooks";
 var COLUMNS2 = [
-  { title: "Change", width: "104px", cell: ({ type }) => /* @__PURE__ */ h23(ChangeType, { type }) },
+  { title: "Change", width: "104px", cell: ({ type }) => /* @__PURE__ */ h24(ChangeType, { type }) },
   {
     title: "Object",
     width: "minmax(220px, 1fr)",
-    cell: ({ object }) => /* @__PURE__ */ h23(ObjectName, { object })
+    cell: ({ object }) => /* @__PURE__ */ h24(ObjectName, { object })
   },
-  { title: "Differences", width: "minmax(140px, 1fr)", cell: summary }
+  { title: "Differences", width: "minmax(140px, 1fr)", cell: summaryCell }
 ];
 function CompareView({ route: route2, selection }) {
   const query = JSON.stringify([route2.from, route2.at, selection]);
@@ -2414,7 +2486,7 @@ function CompareView({ route: route2, selection }) {
   }, [value, route2.noise]);
   const rows = useMemo5(() => filtered(all, route2.filter), [all, route2.filter]);
   const open = all.find(({ key }) => key === route2.open);
-  return /* @__PURE__ */ h23(Fragment15, null, /* @__PURE__ */ h23("div", { class: "split" }, /* @__PURE__ */ h23(
+  return /* @__PURE__ */ h24(Fragment15, null, /* @__PURE__ */ h24("div", { class: "split" }, /* @__PURE__ */ h24(
     Grid,
     {
       label: "Net changes",
@@ -2424,8 +2496,8 @@ function CompareView({ route: route2, selection }) {
       onOpen: ({ key }) => navigate({ open: key }),
       query: query + route2.filter
     },
-    value ? /* @__PURE__ */ h23(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h23(Pending, { error })
-  ), value && open && /* @__PURE__ */ h23(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h23("div", { class: "panel-body" }, /* @__PURE__ */ h23("div", { class: "actions" }, /* @__PURE__ */ h23(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h23("p", null, /* @__PURE__ */ h23(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h23(Differences, { ...open })))), /* @__PURE__ */ h23(Footer, null, /* @__PURE__ */ h23("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h23(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h23("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"), value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : "")));
+    value ? /* @__PURE__ */ h24(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h24(Pending, { error })
+  ), value && open && /* @__PURE__ */ h24(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h24("div", { class: "panel-body" }, /* @__PURE__ */ h24("div", { class: "actions" }, /* @__PURE__ */ h24(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h24("p", null, /* @__PURE__ */ h24(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h24(Differences, { ...open })))), /* @__PURE__ */ h24(Footer, null, /* @__PURE__ */ h24("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h24(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h24("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"), value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : "")));
 }
 function rowOf(item) {
   const key = [item.type, kindId(item.object), objectKey(item.object)].join("/");
@@ -2433,7 +2505,7 @@ function rowOf(item) {
 }
 
 // src/main/typescript/history/moment-picker.tsx
-import { h as h24 } from "preact";
+import { h as h25 } from "preact";
 import { useEffect as useEffect3, useState as useState11 } from "preact/hooks";
 var REST_MILLIS = 150;
 function MomentPicker({ label, field, value, oldest, newest }) {
@@ -2463,7 +2535,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
   }
   const revision = slid ?? moment?.revision ?? (/^\d+$/.test(value) ? value : void 0);
   const time = moment?.time && formatTime(moment.time);
-  return /* @__PURE__ */ h24("div", { class: "picker", role: "group", "aria-label": label }, /* @__PURE__ */ h24("label", null, /* @__PURE__ */ h24("span", null, label), /* @__PURE__ */ h24(
+  return /* @__PURE__ */ h25("div", { class: "picker", role: "group", "aria-label": label }, /* @__PURE__ */ h25("label", null, /* @__PURE__ */ h25("span", null, label), /* @__PURE__ */ h25(
     "input",
     {
       value: typed ?? (value ? time ?? value : endName),
@@ -2476,7 +2548,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
         if (event.key === "Enter" && typed !== void 0) choose(event.currentTarget);
       }
     }
-  )), /* @__PURE__ */ h24("div", { class: "slider" }, /* @__PURE__ */ h24(
+  )), /* @__PURE__ */ h25("div", { class: "slider" }, /* @__PURE__ */ h25(
     "input",
     {
       type: "range",
@@ -2487,20 +2559,20 @@ function MomentPicker({ label, field, value, oldest, newest }) {
       value: revision ?? oldest.revision,
       onInput: (event) => setSlid(event.currentTarget.value)
     }
-  ), /* @__PURE__ */ h24("small", null, "History begins at ", oldest.time ? formatTime(oldest.time) : `revision ${oldest.revision}`)), /* @__PURE__ */ h24("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h24("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
+  ), /* @__PURE__ */ h25("small", null, "History begins at ", oldest.time ? formatTime(oldest.time) : `revision ${oldest.revision}`)), /* @__PURE__ */ h25("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h25("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
 }
 
 // src/main/typescript/history/history-page.tsx
 function HistoryPage(props) {
-  if (props.discovery.hasHistory) return /* @__PURE__ */ h25(HistoryViews, { ...props });
-  return /* @__PURE__ */ h25(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h25("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h25("code", null, "24h,1GiB"), ".");
+  if (props.discovery.hasHistory) return /* @__PURE__ */ h26(HistoryViews, { ...props });
+  return /* @__PURE__ */ h26(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h26("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h26("code", null, "24h,1GiB"), ".");
 }
 function HistoryViews({ route: route2, discovery }) {
   const now = useLoaded("now", (signal) => getMoment("now", signal), { everyMillis: 2e3 });
-  if (!now.value) return /* @__PURE__ */ h25(Pending, { error: now.error });
+  if (!now.value) return /* @__PURE__ */ h26(Pending, { error: now.error });
   const range = { oldest: now.value.oldest, newest: now.value };
   const comparing = route2.view === "compare";
-  return /* @__PURE__ */ h25(Fragment16, null, /* @__PURE__ */ h25("div", { class: "moments" }, /* @__PURE__ */ h25(Tabs, { label: "Views", route: route2, field: "view", names: ["Changes", "Objects", "Compare"] }), /* @__PURE__ */ h25("div", { class: "pickers" }, comparing && /* @__PURE__ */ h25(MomentPicker, { label: "From", field: "from", value: route2.from, ...range }), /* @__PURE__ */ h25(
+  return /* @__PURE__ */ h26(Fragment16, null, /* @__PURE__ */ h26("div", { class: "moments" }, /* @__PURE__ */ h26(Tabs, { label: "Views", route: route2, field: "view", names: ["Changes", "Objects", "Compare"] }), /* @__PURE__ */ h26("div", { class: "pickers" }, comparing && /* @__PURE__ */ h26(MomentPicker, { label: "From", field: "from", value: route2.from, ...range }), /* @__PURE__ */ h26(
     MomentPicker,
     {
       label: comparing ? "To" : "Moment",
@@ -2508,39 +2580,39 @@ function HistoryViews({ route: route2, discovery }) {
       value: route2.at,
       ...range
     }
-  ))), /* @__PURE__ */ h25(View, { route: route2, discovery }));
+  ))), /* @__PURE__ */ h26(View, { route: route2, discovery }));
 }
 function View({ route: route2, discovery }) {
   if (route2.view === "objects") {
     const id = route2.kind || DEFAULT_KIND;
-    return /* @__PURE__ */ h25(Fragment16, null, /* @__PURE__ */ h25(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h25(ObjectTable, { route: route2, discovery, id, moment: route2.at }));
+    return /* @__PURE__ */ h26(Fragment16, null, /* @__PURE__ */ h26(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h26(ObjectTable, { route: route2, discovery, id, moment: route2.at }));
   }
   const [resource = "", ...group] = route2.kind.split(".");
   const served = discovery.kinds.find(({ id }) => id === route2.kind);
   const kind = served ?? (resource ? { resource, group: group.join("."), namespaced: true } : void 0);
   const selection = { kind, namespace: route2.namespace, name: route2.name };
   const Rows = route2.view === "compare" ? CompareView : ChangesView;
-  return /* @__PURE__ */ h25(Fragment16, null, /* @__PURE__ */ h25("div", { class: "toolbar" }, /* @__PURE__ */ h25(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h25(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h25("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h25(
+  return /* @__PURE__ */ h26(Fragment16, null, /* @__PURE__ */ h26("div", { class: "toolbar" }, /* @__PURE__ */ h26(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h26(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h26("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h26(
     FilterInput,
     {
       value: route2.filter,
       example: Rows === CompareView ? "deployment image" : "image !system:"
     }
-  ), /* @__PURE__ */ h25(
+  ), /* @__PURE__ */ h26(
     Toggle,
     {
       label: Rows === CompareView ? "Events" : "Heartbeats and events",
       route: route2,
       field: "noise"
     }
-  )), /* @__PURE__ */ h25(Rows, { route: route2, selection }));
+  )), /* @__PURE__ */ h26(Rows, { route: route2, selection }));
 }
 
 // src/main/typescript/app.tsx
 var TITLES2 = { store: "Store", cluster: "Cluster", timeline: "History", keys: "Keys" };
 function App() {
   const current = useObservable(session);
-  return current ? /* @__PURE__ */ h26(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h26(SignIn, null);
+  return current ? /* @__PURE__ */ h27(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h27(SignIn, null);
 }
 function Console({ user }) {
   const current = useObservable(route);
@@ -2553,28 +2625,28 @@ function Console({ user }) {
     document.title = `${TITLES2[current.page]} \xB7 Leme`;
   }, [current.page]);
   const Page = !BARE_STORE ? GatewayPage : current.page === "keys" ? KeysPage : StorePage;
-  return /* @__PURE__ */ h26(Fragment17, null, /* @__PURE__ */ h26(Masthead, { current, user }), !online && /* @__PURE__ */ h26("p", { class: "banner", role: "alert" }, SERVER, " does not answer, so this page may be out of date. Trying again\u2026"), online && /* @__PURE__ */ h26(SourceLag, null), /* @__PURE__ */ h26("main", null, /* @__PURE__ */ h26("h1", { class: "unseen" }, TITLES2[current.page]), /* @__PURE__ */ h26(Guarded, { route: current }, /* @__PURE__ */ h26(Page, { route: current }))));
+  return /* @__PURE__ */ h27(Fragment17, null, /* @__PURE__ */ h27(Masthead, { current, user }), !online && /* @__PURE__ */ h27("p", { class: "banner", role: "alert" }, SERVER, " does not answer, so this page may be out of date. Trying again\u2026"), online && /* @__PURE__ */ h27(SourceLag, null), /* @__PURE__ */ h27("main", null, /* @__PURE__ */ h27("h1", { class: "unseen" }, TITLES2[current.page]), /* @__PURE__ */ h27(Guarded, { route: current }, /* @__PURE__ */ h27(Page, { route: current }))));
 }
 function SourceLag() {
   const { value: behind } = useLoaded("behind", isBehind, { everyMillis: 3e3 });
   if (!behind) return null;
-  return /* @__PURE__ */ h26("p", { class: "banner", role: "alert" }, "The store is behind its source, so this page may be out of date.");
+  return /* @__PURE__ */ h27("p", { class: "banner", role: "alert" }, "The store is behind its source, so this page may be out of date.");
 }
 function GatewayPage(props) {
   const { value, error } = useLoaded("discovery", discover, { everyMillis: 3e4 });
-  if (props.route.page === "store") return /* @__PURE__ */ h26(StorePage, { ...props });
+  if (props.route.page === "store") return /* @__PURE__ */ h27(StorePage, { ...props });
   const Page = props.route.page === "timeline" ? HistoryPage : ClusterPage;
-  return value ? /* @__PURE__ */ h26(Page, { ...props, discovery: value }) : /* @__PURE__ */ h26(Pending, { error });
+  return value ? /* @__PURE__ */ h27(Page, { ...props, discovery: value }) : /* @__PURE__ */ h27(Pending, { error });
 }
 function Guarded(props) {
   const [error, reset] = useErrorBoundary((thrown) => reportError(thrown));
   useEffect4(reset, [props.route]);
-  if (!error) return /* @__PURE__ */ h26(Fragment17, null, props.children);
-  return /* @__PURE__ */ h26(Notice, { title: "This page can't be shown" }, ApiError.of(error).message);
+  if (!error) return /* @__PURE__ */ h27(Fragment17, null, props.children);
+  return /* @__PURE__ */ h27(Notice, { title: "This page can't be shown" }, ApiError.of(error).message);
 }
 function Masthead({ current, user }) {
   const dark = useObservable(theme) === "dark";
-  return /* @__PURE__ */ h26("header", { class: "masthead" }, /* @__PURE__ */ h26("span", { class: "brand" }, /* @__PURE__ */ h26("img", { src: "icon.svg", alt: "", width: 22, height: 22 }), "Leme"), /* @__PURE__ */ h26("nav", { "aria-label": "Pages" }, PAGES.map((page, index) => /* @__PURE__ */ h26(
+  return /* @__PURE__ */ h27("header", { class: "masthead" }, /* @__PURE__ */ h27("span", { class: "brand" }, /* @__PURE__ */ h27("img", { src: "icon.svg", alt: "", width: 22, height: 22 }), "Leme"), /* @__PURE__ */ h27("nav", { "aria-label": "Pages" }, PAGES.map((page, index) => /* @__PURE__ */ h27(
     "a",
     {
       href: hashOfPage(page),
@@ -2582,7 +2654,7 @@ function Masthead({ current, user }) {
       "aria-keyshortcuts": String(index + 1)
     },
     TITLES2[page]
-  ))), /* @__PURE__ */ h26("span", { class: "muted user" }, user), /* @__PURE__ */ h26("button", { class: "quiet", onClick: switchTheme }, dark ? "Light theme" : "Dark theme"), /* @__PURE__ */ h26("button", { class: "quiet", onClick: () => void signOut() }, "Sign out"));
+  ))), /* @__PURE__ */ h27("span", { class: "muted user" }, user), /* @__PURE__ */ h27("button", { class: "quiet", onClick: switchTheme }, dark ? "Light theme" : "Dark theme"), /* @__PURE__ */ h27("button", { class: "quiet", onClick: () => void signOut() }, "Sign out"));
 }
 function hashOfPage(page) {
   const { kind, namespace, prefix } = route.value;
@@ -2603,13 +2675,17 @@ function onShortcut(event) {
 // src/main/typescript/main.tsx
 async function followAddress() {
   const token = /^#token=(.*)/.exec(location.hash)?.[1];
-  if (token !== void 0) history.replaceState(null, "", location.pathname);
+  if (token !== void 0) history.replaceState(null, "", location.pathname + location.search);
   readAddress();
   if (token !== void 0) await signInWithLink(token);
 }
+options2.vnode = (node) => {
+  if (typeof node.props === "string") node.props = printable(node.props);
+  else if (typeof node.props.title === "string") node.props.title = printable(node.props.title);
+};
 followTheme();
 restoreSession();
 addEventListener("hashchange", () => void followAddress());
 await followAddress();
 await borrowSession();
-render(/* @__PURE__ */ h27(App, null), document.body.appendChild(document.createElement("div")));
+render(/* @__PURE__ */ h28(App, null), document.body.appendChild(document.createElement("div")));

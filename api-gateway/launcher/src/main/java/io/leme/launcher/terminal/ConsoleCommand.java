@@ -47,6 +47,9 @@ final class ConsoleCommand extends ApiCommand {
                             "Start the gateway with --console.")
                     : refused;
         }
-        terminal.out().line(Printable.of(api.server() + "/console/#token=" + token));
+        // The page opens this namespace for a user who may not list the objects of all.
+        String namespace = api.namespace().equals("default") ? "" : api.namespace();
+        ApiPath page = new ApiPath("/console/").with("namespace", namespace);
+        terminal.out().line(Printable.of(api.server() + page.text() + "#token=" + token));
     }
 }

@@ -84,6 +84,16 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void theLinkToTheConsoleNamesTheNamespaceOfTheContext() throws Exception {
+        String config =
+                Files.readString(folder.resolve("leme-data/kubeconfig"))
+                        .replaceFirst("(?m)^( +)cluster: .+", "$0\n$1namespace: shop");
+        terminal.with("KUBECONFIG", Files.writeString(folder.resolve("shop"), config));
+
+        assertThat(terminal.output("console")).contains("/console/?namespace=shop#token=");
+    }
+
+    @Test
     void theLinkToTheConsoleSignsIn() throws Exception {
         String[] link = terminal.output("console").strip().split("#token=");
 
