@@ -56,7 +56,7 @@
   </modules>
 
   <properties>
-    <revision>0.4.0-SNAPSHOT</revision>
+    <revision>0.5.0-SNAPSHOT</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>

@@ -67,7 +67,7 @@ spec:
                     app.kubernetes.io/name: leme-gateway
       containers:
         - name: gateway
-          image: leme:0.4.0-SNAPSHOT
+          image: leme:0.5.0-SNAPSHOT
           args:
             - gateway
             - --bind-address=0.0.0.0

@@ -114,7 +114,7 @@ spec:
                     app.kubernetes.io/name: leme-store
       containers:
         - name: store
-          image: leme:0.4.0-SNAPSHOT
+          image: leme:0.5.0-SNAPSHOT
           args:
             - store
             - --name=$(POD_NAME)
