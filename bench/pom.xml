@@ -96,6 +96,33 @@
   </build>
 
   <profiles>
+    <!-- Lists the libraries of a release, whose class path is that of this module, for `leme dist`. -->
+    <profile>
+      <id>bill-of-materials</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.3</version>
+            <configuration>
+              <outputFormat>xml</outputFormat>
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <includeProvidedScope>false</includeProvidedScope>
+              <skipNotDeployed>false</skipNotDeployed>
+            </configuration>
+            <executions>
+              <execution>
+                <phase>validate</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>tests</id>
       <activation>

@@ -119,6 +119,7 @@
                   <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/,**/BouncyCastleProvider*.class" />
                   <zipfileset src="${org.bouncycastle:bcutil-jdk18on:jar}" excludes="META-INF/" />
                   <zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" excludes="META-INF/" />
+                  <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" includes="META-INF/LICENSE*" />
                 </jar>
               </target>
             </configuration>

@@ -113,6 +113,9 @@ record ReleaseCommands(Checkout checkout, CommandLine line) {
                 "-Dimage.version=" + version,
                 "-Dimage.time=" + checkout.releaseTime,
                 "-Dimage.work=" + checkout.path("target/image"));
+        if (push.isEmpty()) {
+            ReleaseTree.writeChecksum(output);
+        }
         say(push.map("pushed "::concat).orElse("made " + output + ReleaseTree.size(output)));
     }
 
@@ -123,7 +126,14 @@ record ReleaseCommands(Checkout checkout, CommandLine line) {
         }
         new IncrementalBuild(checkout).program("all");
         var release = new ReleaseTree(checkout, checkout.path("target/dist"), platform);
-        var sources = List.of("target/leme-built", "leme", "config/launcher", "config/release");
+        var sources =
+                List.of(
+                        "target/leme-built",
+                        "leme",
+                        "NOTICE",
+                        "config/launcher",
+                        "config/licences",
+                        "config/release");
         if (!Files.exists(release.folder()) || !checkout.isNewer(release.archive(), sources)) {
             release.create(Optional.empty());
             release.pack();

@@ -18,14 +18,15 @@ import java.util.zip.ZipOutputStream;
 ///   starts read them faster.
 /// - Native libraries of other platforms are left out. On Linux, those of this one go into a folder
 ///   of their own, because the JVM would otherwise unpack them at each start.
-/// - The licences in each library are copied to where people find them.
+/// - The web pages of Armeria's DocService are left out, because they are unused and bundle npm
+///   packages whose licences the jar lacks.
 final class ReleaseLibraries {
     private static final Pattern NATIVE =
             Pattern.compile(
                     "(META-INF/native/.+|librocksdbjni-.+|.+/libzstd-jni-.+)"
                             + "\\.(so|jnilib|dylib|dll)");
-    private static final Pattern LICENCE =
-            Pattern.compile("(META-INF/)?(license/)?(LICENSE|NOTICE|COPYING)[^/]*");
+    private static final Pattern DOC_SERVICE_PAGE =
+            Pattern.compile("com/linecorp/armeria/server/docs/.+\\.(gz|ttf|png)");
 
     private final Path release;
     private final String platform;
@@ -55,13 +56,9 @@ final class ReleaseLibraries {
                 if (NATIVE.matcher(entry.getName()).matches() && !staysInJar(source, entry)) {
                     continue;
                 }
-                if (LICENCE.matcher(entry.getName()).matches() && !entry.isDirectory()) {
-                    copyTo(
-                            release.resolve("licences").resolve(name.replace(".jar", "")),
-                            source,
-                            entry);
+                if (!DOC_SERVICE_PAGE.matcher(entry.getName()).matches()) {
+                    store(source, entry, target);
                 }
-                store(source, entry, target);
             }
         }
         return name;
@@ -108,7 +105,7 @@ final class ReleaseLibraries {
         return entry.getName().substring(entry.getName().lastIndexOf('/') + 1);
     }
 
-    private static void copyTo(Path folder, ZipFile source, ZipEntry entry) throws IOException {
+    static void copyTo(Path folder, ZipFile source, ZipEntry entry) throws IOException {
         Files.createDirectories(folder);
         try (InputStream content = source.getInputStream(entry)) {
             Files.write(folder.resolve(fileName(entry)), content.readAllBytes());

@@ -7,13 +7,19 @@ import io.leme.bench.command.HelpMain;
 import io.leme.common.cli.ShellCompletion;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 
@@ -76,6 +82,7 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
             checkout.run(
                     Checkout.jdkTool("jlink"), "--add-modules", MODULES, "--output", java, small);
         }
+        writeLicences();
         // Before the training, because the JVM refuses a cache if the times of its jars change.
         resetTimes();
         if (local && !"off".equals(System.getenv("LEME_AOT"))) {
@@ -104,7 +111,7 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
         for (String name : List.of("bin", "lib/launcher", "lib/native", "share/completion")) {
             Files.createDirectories(tree.resolve(name));
         }
-        checkout.run("cp", "-R", "config/release/.", "LICENSE", tree);
+        checkout.run("cp", "-R", "config/release/.", "LICENSE", "NOTICE", tree);
         Files.copy(checkout.path("leme"), tree.resolve("bin/leme"));
         Files.createSymbolicLink(tree.resolve("bin/kubectl-leme"), Path.of("leme"));
         for (Path file : Checkout.walk(checkout.path("config/launcher"))) {
@@ -123,6 +130,20 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
         var jars = new ArrayList<>(checkout.classPath("bench"));
         jars.removeIf(jar -> jar.toString().matches(".*/bc[a-z]+-jdk18on-[^/]*"));
         ReleaseLibraries.copyAll(jars, tree, platform);
+    }
+
+    private void writeLicences() throws IOException, InterruptedException {
+        var servers =
+                List.of("-Dmaven.test.skip=true", "-Dleme.servers-only", "-pl", "bench", "-am");
+        Path document = checkout.output("bench", "bom.xml");
+        Files.deleteIfExists(document);
+        checkout.run("./mvnw", "-q", "-Pquick,bill-of-materials", servers, "validate");
+        var bill = new BillOfMaterials(document, checkout.version);
+        var runtime = new Properties();
+        runtime.load(Reader.of(Checkout.read(folder().resolve("runtime/release"))));
+        bill.addRuntime(runtime.getProperty("JAVA_VERSION", "").replace("\"", ""));
+        bill.addWebJars(checkout.path("api-gateway/console/pom.xml"));
+        new ReleaseLicences(folder(), checkout.path("config/licences"), bill).write();
     }
 
     /// Gives all files the same time, so that the same sources make the same archive.
@@ -151,7 +172,24 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
             Collections.addAll(tar, "--sort=name", "--owner=0", "--group=0", "--numeric-owner");
         }
         checkout.run("env", tar, "--file", archive(), "--directory", parent, name());
+        Path bill = parent.resolve(name() + ".cdx.xml");
+        Files.write(bill, Files.readAllBytes(folder().resolve(BillOfMaterials.FILE_NAME)));
+        writeChecksum(bill);
+        writeChecksum(archive());
         say("made " + archive() + size(archive()));
+    }
+
+    /// Writes `FILE.sha256` for `sha256sum --check`.
+    static void writeChecksum(Path file) throws IOException {
+        try (var sink =
+                new DigestOutputStream(
+                        OutputStream.nullOutputStream(), MessageDigest.getInstance("SHA-256"))) {
+            Files.copy(file, sink);
+            String sum = HexFormat.of().formatHex(sink.getMessageDigest().digest());
+            Files.writeString(Path.of(file + ".sha256"), sum + "  " + file.getFileName() + "\n");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
     }
 
     /// Writes the files into a jar, with an index of what a jar can't store. A link becomes a copy.
