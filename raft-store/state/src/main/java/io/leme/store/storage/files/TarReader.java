@@ -1,10 +1,12 @@
 package io.leme.store.storage.files;
 
+import static io.leme.common.tar.TarHeader.BLOCK;
+
+import io.leme.common.tar.TarHeader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -14,9 +16,6 @@ import java.util.regex.Pattern;
 /// Unpacks archives of a [TarWriter], which hold the regular files of one directory. Refuses all
 /// other entries, and file names that lead out of the directory.
 public final class TarReader {
-    private static final int BLOCK = 512;
-    private static final int CHECKSUM_AT = 148;
-    private static final int CHECKSUM_END = 156;
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
 
     private final InputStream archive;
@@ -41,13 +40,13 @@ public final class TarReader {
 
     private void unpack(Path directory, long roomBytes, Consumer<Path> unpacked)
             throws IOException {
-        for (byte[] header = block(); !isEnd(header); header = block()) {
-            check(header);
-            String name = text(header, 0, 100);
+        for (byte[] block = block(); block[0] != 0; block = block()) {
+            TarHeader header = regularFile(block);
+            String name = header.name();
             if (!NAME.matcher(name).matches()) {
                 throw new IOException("invalid file name in the archive: " + name);
             }
-            long size = number(header, 124, 12);
+            long size = header.sizeBytes();
             if (size > roomBytes) {
                 throw new IOException("the disk has no room for " + name);
             }
@@ -69,7 +68,7 @@ public final class TarReader {
                 left -= count;
             }
         }
-        archive.skipNBytes((BLOCK - size % BLOCK) % BLOCK);
+        archive.skipNBytes(TarHeader.padding(size));
     }
 
     private byte[] block() throws IOException {
@@ -80,36 +79,9 @@ public final class TarReader {
         return block;
     }
 
-    private static boolean isEnd(byte[] header) {
-        return header[0] == 0;
-    }
-
-    private static void check(byte[] header) throws IOException {
-        int sum = 0;
-        for (int i = 0; i < BLOCK; i++) {
-            boolean isChecksum = i >= CHECKSUM_AT && i < CHECKSUM_END;
-            sum += isChecksum ? ' ' : Byte.toUnsignedInt(header[i]);
-        }
-        boolean isRegularFile = header[156] == '0' && text(header, 257, 5).equals("ustar");
-        if (!isRegularFile || sum != number(header, CHECKSUM_AT, 8)) {
-            throw new IOException("not an archive of a state");
-        }
-    }
-
-    private static String text(byte[] header, int offset, int length) {
-        int end = offset;
-        while (end < offset + length && header[end] != 0) {
-            end++;
-        }
-        return new String(header, offset, end - offset, StandardCharsets.US_ASCII);
-    }
-
-    private static long number(byte[] header, int offset, int length) throws IOException {
-        String digits = text(header, offset, length).strip();
-        try {
-            return Long.parseLong(digits, 8);
-        } catch (NumberFormatException malformed) {
-            throw new IOException("not an archive of a state", malformed);
-        }
+    private static TarHeader regularFile(byte[] block) throws IOException {
+        return TarHeader.parse(block)
+                .filter(header -> header.type() == TarHeader.FILE && TarHeader.isUstar(block))
+                .orElseThrow(() -> new IOException("not an archive of a state"));
     }
 }

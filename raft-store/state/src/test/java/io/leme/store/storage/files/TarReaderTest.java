@@ -40,6 +40,17 @@ class TarReaderTest {
     }
 
     @Test
+    void theHeaderKeepsItsReleasedBytes() throws IOException {
+        Files.write(packed.resolve("a"), new byte[9]);
+
+        assertThat(new String(archive(), 100, 165, StandardCharsets.US_ASCII).replace('\0', '.'))
+                .isEqualTo(
+                        "0000600.0000000.0000000.00000000011.00000000000.006070. 0"
+                                + ".".repeat(100)
+                                + "ustar.00");
+    }
+
+    @Test
     void anArchiveThatWasCutShortIsRefused() throws IOException {
         Files.write(packed.resolve("file"), new byte[2_000]);
         byte[] archive = archive();
