@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.pem.PemBlock;
 import io.leme.common.x509.AlternativeNames;
 import io.leme.common.x509.DistinguishedName;
 import io.leme.common.x509.PublicKeyInfo;
@@ -7,6 +8,7 @@ import io.leme.common.x509.SignedContent;
 import io.leme.common.x509.der.Der;
 import io.leme.common.x509.der.EncodedExtension;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.util.HashMap;
@@ -50,9 +52,9 @@ public final class CertificateRequest {
     /// @param field `spec.request` of an object: PEM in base64
     /// @throws PkiException if its first block is no request
     public static CertificateRequest parse(String field) {
-        PemDecoder.Decoded block =
-                new PemDecoder(field)
-                        .next()
+        PemBlock block =
+                PemBlock.strict(PemFiles.ofField(field)).stream()
+                        .findFirst()
                         .filter(first -> first.label().equals(LABEL))
                         .orElseThrow(() -> new PkiException("PEM block type must be " + LABEL));
         try {
@@ -66,7 +68,8 @@ public final class CertificateRequest {
     /// text is refused, because the programs of approvers and signers differ in which one they
     /// take.
     public static Optional<String> problem(String field) {
-        if (new PemDecoder(field).hasSeveral(LABEL)) {
+        String text = new String(PemFiles.ofField(field), StandardCharsets.ISO_8859_1);
+        if (text.indexOf("-----BEGIN " + LABEL) != text.lastIndexOf("-----BEGIN " + LABEL)) {
             return Optional.of("must have only one PEM block of the type " + LABEL);
         }
         try {

@@ -1,8 +1,10 @@
 package io.leme.machinery.pki;
 
+import static io.leme.common.x509.der.Der.require;
+
+import io.leme.common.pem.PemBlock;
 import io.leme.common.x509.ParsedCertificate;
 import io.leme.common.x509.der.Der;
-import io.leme.machinery.pki.PemDecoder.Decoded;
 import java.security.cert.CertificateParsingException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,9 +36,8 @@ public final class IssuedCertificates {
 
     private static List<ParsedCertificate> parse(String field) throws CertificateParsingException {
         List<ParsedCertificate> all = new ArrayList<>();
-        var pem = new PemDecoder(field);
-        for (Optional<Decoded> block = pem.next(); block.isPresent(); block = pem.next()) {
-            for (Der each : certificates(block.get())) {
+        for (PemBlock block : PemBlock.strict(PemFiles.ofField(field))) {
+            for (Der each : certificates(block)) {
                 all.add(new ParsedCertificate(each.encoded()));
             }
         }
@@ -44,7 +45,7 @@ public final class IssuedCertificates {
         return all;
     }
 
-    private static List<Der> certificates(Decoded block) throws CertificateParsingException {
+    private static List<Der> certificates(PemBlock block) throws CertificateParsingException {
         require(
                 block.label().equals("CERTIFICATE"),
                 "only CERTIFICATE PEM blocks are allowed, found \"" + block.label() + '"');
@@ -54,12 +55,6 @@ public final class IssuedCertificates {
             return Der.of(block.der()).rest(Der.SEQUENCE);
         } catch (CertificateParsingException malformed) {
             throw new CertificateParsingException("x509: malformed certificate", malformed);
-        }
-    }
-
-    private static void require(boolean valid, String problem) throws CertificateParsingException {
-        if (!valid) {
-            throw new CertificateParsingException(problem);
         }
     }
 }

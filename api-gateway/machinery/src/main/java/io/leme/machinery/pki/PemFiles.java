@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
@@ -52,6 +53,16 @@ public final class PemFiles {
 
     public static List<X509Certificate> readableCertificates(byte[] pem) {
         return new PemFile("", pem).readableCertificates();
+    }
+
+    /// Decodes a field of an object, which is PEM in padded Base64. Any other field is empty.
+    static byte[] ofField(String field) {
+        String digits = field.replaceAll("[ \\t\\r\\n]", "");
+        try {
+            return Base64.getDecoder().decode(digits.length() % 4 == 0 ? digits : "");
+        } catch (IllegalArgumentException noBase64) {
+            return new byte[0];
+        }
     }
 
     public static String text(X509Certificate certificate) {

@@ -1,7 +1,9 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.pem.PemBlock;
 import io.leme.common.x509.ParsedCertificate;
 import io.leme.common.x509.PublicKeyInfo;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -77,7 +79,7 @@ public final class PodCertificates {
     /// @param key the requested key, as a SubjectPublicKeyInfo
     /// @throws PkiException unless all blocks are certificates, and the first one is for the key
     public static Leaf leaf(String chain, byte[] key) {
-        List<PemDecoder.Decoded> blocks = PemDecoder.blocksOfText(chain);
+        List<PemBlock> blocks = PemBlock.strict(chain.getBytes(StandardCharsets.UTF_8));
         if (blocks.isEmpty()) {
             throw new PkiException(
                     "issued certificate chain must contain at least one certificate");
@@ -86,14 +88,14 @@ public final class PodCertificates {
         if (!Arrays.equals(leaf.key().encoded(), key)) {
             throw new PkiException("leaf certificate was not issued to the requested public key");
         }
-        for (PemDecoder.Decoded block : blocks.subList(1, blocks.size())) {
+        for (PemBlock block : blocks.subList(1, blocks.size())) {
             var _ = certificate(block, "intermediate");
         }
         return new Leaf(
                 leaf.notBefore(), leaf.notAfter(), leaf.names().dnsNames(), leaf.names().emails());
     }
 
-    private static ParsedCertificate certificate(PemDecoder.Decoded block, String role) {
+    private static ParsedCertificate certificate(PemBlock block, String role) {
         if (!block.label().equals("CERTIFICATE")) {
             throw new PkiException(
                     "issued certificate chain must consist entirely of CERTIFICATE PEM blocks");

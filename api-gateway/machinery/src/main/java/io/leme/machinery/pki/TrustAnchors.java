@@ -1,7 +1,9 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.pem.PemBlock;
 import io.leme.common.x509.ParsedCertificate;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,7 +19,7 @@ public final class TrustAnchors {
     public static List<String> problems(String pem) {
         List<String> problems = new ArrayList<>();
         Map<ByteBuffer, List<String>> places = new LinkedHashMap<>();
-        List<PemDecoder.Decoded> blocks = PemDecoder.blocksOfText(pem);
+        List<PemBlock> blocks = PemBlock.strict(pem.getBytes(StandardCharsets.UTF_8));
         for (int i = 0; i < blocks.size(); i++) {
             String index = Integer.toString(i);
             problem(blocks.get(i)).ifPresent(why -> problems.add("entry " + index + " " + why));
@@ -37,7 +39,7 @@ public final class TrustAnchors {
                 .toList();
     }
 
-    private static Optional<String> problem(PemDecoder.Decoded block) {
+    private static Optional<String> problem(PemBlock block) {
         if (!block.label().equals("CERTIFICATE")) {
             return Optional.of("has bad block type: " + block.label());
         }

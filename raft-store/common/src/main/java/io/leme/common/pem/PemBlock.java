@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -28,9 +29,22 @@ public record PemBlock(String label, String body, int line) {
     private static final Pattern MARKER =
             Pattern.compile("(?:\\xEF\\xBB\\xBF|\\x{FEFF})?[ \\t]*-{3,}(BEGIN|END)");
 
+    private static final String END = "\n-----END ";
+    private static final Pattern STRICT_BLOCK =
+            Pattern.compile(
+                    "(?s)-----BEGIN ([^\\n]*)-----[ \\t]*+\\r?\\n(.*)(?<=\\n)"
+                            + "-----END \\1-----[ \\t]*+(?:\\r?\\n)?");
+    private static final Pattern HEADERS = Pattern.compile("\\A(?:[^\\n:]*+:[^\\n]*+\\n)*+");
+
+    /// Go gives up at a block whose `END` line it has read as a header.
+    private static final Pattern ONLY_HEADERS =
+            Pattern.compile("[^\\n]*-----[ \\t]*+\\r?\\n(?:[^\\n:]*+:[^\\n]*+\\n?)++");
+
     /// The blocks of a file in UTF-16 with a byte order mark, or any encoding that extends ASCII.
+    /// Text around them, indentation and the kind of line ends make no difference.
     public static List<PemBlock> all(byte[] file) {
-        return all(decode(file));
+        String text = decode(file);
+        return blocks(text, BLOCK.matcher(text).results().toList());
     }
 
     private static String decode(byte[] file) {
@@ -50,22 +64,54 @@ public record PemBlock(String label, String body, int line) {
                 .findFirst();
     }
 
-    /// The blocks in their order. Text around them, indentation and the kind of line ends make no
-    /// difference.
-    public static List<PemBlock> all(String text) {
+    /// Finds blocks exactly where Go's `pem.Decode` does, so that the gateway decides about the
+    /// block of an object that kubectl shows. All of them are valid Base64.
+    public static List<PemBlock> strict(byte[] pem) {
+        String text = new String(pem, StandardCharsets.ISO_8859_1);
+        List<MatchResult> found = new ArrayList<>();
+        Matcher block = STRICT_BLOCK.matcher(text);
+        int from = 0;
+        for (int end = text.indexOf(END); end >= 0; end = text.indexOf(END, from)) {
+            int begin = from + text.substring(from, end).lastIndexOf("-----BEGIN ");
+            boolean beginsLine = begin == from || (begin > from && text.charAt(begin - 1) == '\n');
+            from = end + END.length();
+            int lineFeed = text.indexOf('\n', from);
+            int to = lineFeed < 0 ? text.length() : lineFeed + 1;
+            if (beginsLine && ONLY_HEADERS.matcher(text).region(begin, to).matches()) {
+                break;
+            }
+            if (beginsLine && block.region(begin, to).matches() && isStrictBody(block.group(2))) {
+                found.add(block.toMatchResult());
+                from = to;
+            }
+        }
+        return blocks(text, found);
+    }
+
+    /// Go needs a line after the headers, and the padding that the JDK can do without.
+    private static boolean isStrictBody(String body) {
+        String lines = HEADERS.matcher(body).replaceFirst("");
+        String digits = lines.replaceAll("[ \\t\\r\\n]", "");
+        return lines.isEmpty() == body.isEmpty()
+                && digits.length() % 4 == 0
+                && digits.matches("[A-Za-z0-9+/]*+={0,2}");
+    }
+
+    private static List<PemBlock> blocks(String text, List<MatchResult> found) {
         List<PemBlock> blocks = new ArrayList<>();
         int line = 1;
         int counted = 0;
-        for (Matcher found = BLOCK.matcher(text); found.find(); counted = found.start()) {
-            line +=
-                    (int)
-                            text.substring(counted, found.start())
-                                    .chars()
-                                    .filter(each -> each == '\n')
-                                    .count();
-            blocks.add(new PemBlock(found.group(1), found.group(2), line));
+        for (MatchResult each : found) {
+            while (counted < each.start()) {
+                line += text.charAt(counted++) == '\n' ? 1 : 0;
+            }
+            blocks.add(new PemBlock(each.group(1), each.group(2), line));
         }
         return blocks;
+    }
+
+    public boolean hasHeaders() {
+        return body.contains(":");
     }
 
     /// Whether this holds certificates: one, or a bundle of PKCS #7.
@@ -84,7 +130,9 @@ public record PemBlock(String label, String body, int line) {
 
     /// @throws IllegalArgumentException when the body is not Base64
     public byte[] der() {
-        return Base64.getDecoder().decode(body.replaceAll("(?m)^.*:.*$|\\s", ""));
+        // A carriage return ends a header only in a block without line feeds.
+        String lines = body.contains("\n") ? body : body.replace('\r', '\n');
+        return Base64.getDecoder().decode(lines.replaceAll("(?md)^.*:.*$|\\s", ""));
     }
 
     /// Encodes a block, with the line length of OpenSSL.

@@ -1,7 +1,7 @@
 package io.leme.common.x509;
 
 import io.leme.common.x509.der.Der;
-import io.leme.common.x509.der.DerStrings;
+import io.leme.common.x509.der.StringType;
 import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,10 +39,10 @@ public record AlternativeNames(
         while (names.hasNext()) {
             Der name = names.next();
             switch (name.tag()) {
-                case DNS -> dnsNames.add(DerStrings.ascii(name));
-                case EMAIL -> emails.add(DerStrings.ascii(name));
+                case DNS -> dnsNames.add(StringType.IA5.read(name));
+                case EMAIL -> emails.add(StringType.IA5.read(name));
                 case ADDRESS -> addresses.add(address(name.content()));
-                case URI -> uris.add(uri(DerStrings.ascii(name)));
+                case URI -> uris.add(uri(StringType.IA5.read(name)));
                 default -> {}
             }
         }

@@ -1,8 +1,9 @@
 package io.leme.common.x509;
 
+import static io.leme.common.x509.der.Der.require;
+
 import io.leme.common.x509.der.Der;
 import io.leme.common.x509.der.EncodedExtension;
-import java.math.BigInteger;
 import java.security.cert.CertificateParsingException;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -28,7 +29,6 @@ final class CertificateExtensions {
 
     private final CertificatePolicies policies = new CertificatePolicies();
     private final Set<String> purposes = new HashSet<>();
-    private Optional<BasicConstraints> basicConstraints = Optional.empty();
     private Optional<NameConstraints> nameConstraints = Optional.empty();
     private Optional<String> unhandled = Optional.empty();
     private AlternativeNames names = AlternativeNames.NONE;
@@ -36,18 +36,15 @@ final class CertificateExtensions {
     private byte[] subjectKey = {};
     private byte[] authorityKey = {};
     private boolean signsCertificates = true;
-
-    /// @param maxIntermediates below this certificate
-    record BasicConstraints(boolean authority, int maxIntermediates) {}
+    private boolean authority;
+    private long maxIntermediates = Long.MAX_VALUE;
 
     CertificateExtensions(List<Der> all) throws CertificateParsingException {
         Set<String> seen = new HashSet<>();
         for (Der each : all) {
             var extension = new EncodedExtension(each);
             String type = extension.type();
-            if (!seen.add(type)) {
-                throw new CertificateParsingException("x509: duplicate extension " + type);
-            }
+            require(seen.add(type), "x509: duplicate extension " + type);
             if (extension.isCritical() && NEVER_CRITICAL.contains(type)) {
                 throw new CertificateParsingException(
                         "x509: extension " + type + " incorrectly marked critical");
@@ -68,7 +65,10 @@ final class CertificateExtensions {
             case BASIC_CONSTRAINTS -> readBasicConstraints(extension.element(Der.SEQUENCE));
             case REVOCATION_LISTS -> checkRevocationLists(extension.element(Der.SEQUENCE));
             case AUTHORITY_ACCESS -> {
-                var _ = extension.element(Der.SEQUENCE).rest(Der.SEQUENCE);
+                for (Der access : extension.element(Der.SEQUENCE).rest(Der.SEQUENCE)) {
+                    var _ = access.nextIdentifier();
+                    var _ = access.optional(AlternativeNames.URI);
+                }
             }
             case AlternativeNames.EXTENSION -> {
                 encodedNames = extension.value();
@@ -90,8 +90,12 @@ final class CertificateExtensions {
     private static void checkRevocationLists(Der points) throws CertificateParsingException {
         for (Der point : points.rest(Der.SEQUENCE)) {
             Optional<Der> name = point.optional(Der.CONSTRUCTED_0);
-            if (name.isPresent() && name.get().optional(Der.CONSTRUCTED_0).isEmpty()) {
-                throw new CertificateParsingException("x509: invalid CRL distribution point");
+            if (name.isPresent()) {
+                Optional<Der> full = name.get().optional(Der.CONSTRUCTED_0);
+                require(full.isPresent(), "x509: invalid CRL distribution point");
+                while (full.get().optional(AlternativeNames.URI).isPresent()) {
+                    // Go reads the leading URIs, so they must be whole.
+                }
             }
         }
     }
@@ -114,15 +118,10 @@ final class CertificateExtensions {
     }
 
     private void readBasicConstraints(Der fields) throws CertificateParsingException {
-        boolean authority = fields.nextFlag();
+        authority = fields.nextFlag();
         Optional<Der> given = fields.optional(Der.INTEGER);
-        BigInteger unlimited = BigInteger.valueOf(Integer.MAX_VALUE);
-        BigInteger length = given.isPresent() ? given.get().integer() : unlimited;
-        if (length.signum() < 0) {
-            throw new CertificateParsingException("x509: invalid basic constraints");
-        }
-        basicConstraints =
-                Optional.of(new BasicConstraints(authority, length.min(unlimited).intValue()));
+        maxIntermediates = given.isPresent() ? given.get().int64() : maxIntermediates;
+        require(maxIntermediates >= 0, "x509: invalid basic constraints");
     }
 
     boolean allows(KeyPurpose purpose) {
@@ -135,8 +134,12 @@ final class CertificateExtensions {
         return signsCertificates;
     }
 
-    Optional<BasicConstraints> basicConstraints() {
-        return basicConstraints;
+    boolean isAuthority() {
+        return authority;
+    }
+
+    long maxIntermediates() {
+        return maxIntermediates;
     }
 
     Optional<NameConstraints> nameConstraints() {

@@ -2,7 +2,6 @@ package io.leme.common.x509;
 
 import io.leme.common.x509.der.Der;
 import io.leme.common.x509.der.EncodedExtension;
-import java.math.BigInteger;
 import java.security.cert.CertificateParsingException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,26 +51,21 @@ final class CertificatePolicies {
 
     private void readPolicies(Der list) throws CertificateParsingException {
         for (Der policy : list.rest(Der.SEQUENCE)) {
-            if (!policies.add(policy.nextIdentifier())) {
-                throw new CertificateParsingException("x509: invalid certificate policies");
-            }
+            String type = policy.next(Der.OBJECT_IDENTIFIER).identifier();
+            Der.require(policies.add(type), "x509: invalid certificate policies");
         }
     }
 
     private void readMappings(Der list) throws CertificateParsingException {
         for (Der mapping : list.rest(Der.SEQUENCE)) {
-            mappings.computeIfAbsent(mapping.nextIdentifier(), _ -> new HashSet<>())
-                    .add(mapping.nextIdentifier());
+            String ofIssuer = mapping.next(Der.OBJECT_IDENTIFIER).identifier();
+            mappings.computeIfAbsent(ofIssuer, _ -> new HashSet<>())
+                    .add(mapping.next(Der.OBJECT_IDENTIFIER).identifier());
         }
     }
 
     private static int limit(Optional<Der> given) throws CertificateParsingException {
-        if (given.isEmpty()) {
-            return UNLIMITED;
-        }
-        BigInteger value = given.get().integer();
-        return value.signum() < 0 || value.bitLength() >= Integer.SIZE
-                ? UNLIMITED
-                : value.intValue();
+        long value = given.isPresent() ? given.get().int64() : UNLIMITED;
+        return value < 0 ? UNLIMITED : (int) Math.min(value, UNLIMITED);
     }
 }

@@ -1,9 +1,9 @@
 package io.leme.common.x509;
 
-import io.leme.common.x509.CertificateExtensions.BasicConstraints;
 import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,8 +12,8 @@ final class ChainSearch {
     /// Bounds the work that the other side can cause with intermediates of one name.
     static final int MAX_SIGNATURE_CHECKS = 100;
 
-    private final CertificatePool roots;
-    private final CertificatePool intermediates;
+    private final List<ParsedCertificate> roots;
+    private final List<ParsedCertificate> intermediates;
     private final KeyPurpose purpose;
     private final Instant now;
 
@@ -29,7 +29,10 @@ final class ChainSearch {
     private String hint = "";
 
     ChainSearch(
-            CertificatePool roots, CertificatePool intermediates, KeyPurpose purpose, Instant now) {
+            List<ParsedCertificate> roots,
+            List<ParsedCertificate> intermediates,
+            KeyPurpose purpose,
+            Instant now) {
         this.roots = roots;
         this.intermediates = intermediates;
         this.purpose = purpose;
@@ -47,8 +50,7 @@ final class ChainSearch {
     }
 
     private boolean reachesRoot() throws CertificateException {
-        ParsedCertificate child = chain.getLast();
-        for (ParsedCertificate root : roots.possibleIssuers(child)) {
+        for (ParsedCertificate root : possibleIssuers(roots)) {
             if (append(root, true)) {
                 if (isAcceptable()) {
                     return true;
@@ -56,7 +58,7 @@ final class ChainSearch {
                 chain.removeLast();
             }
         }
-        for (ParsedCertificate intermediate : intermediates.possibleIssuers(child)) {
+        for (ParsedCertificate intermediate : possibleIssuers(intermediates)) {
             if (append(intermediate, false)) {
                 if (reachesRoot()) {
                     return true;
@@ -65,6 +67,19 @@ final class ChainSearch {
             }
         }
         return false;
+    }
+
+    /// Returns the likeliest first. Key identifiers only give the order, because they may be wrong.
+    private List<ParsedCertificate> possibleIssuers(List<ParsedCertificate> pool) {
+        ParsedCertificate child = chain.getLast();
+        return pool.stream()
+                .filter(each -> each.subject().equals(child.issuer()))
+                .distinct()
+                .sorted(
+                        Comparator.comparing(
+                                ParsedCertificate::extensions,
+                                Comparator.comparingInt(child.extensions()::keyDistance)))
+                .toList();
     }
 
     /// Appends a certificate if it has issued the last one, and was allowed to.
@@ -95,12 +110,11 @@ final class ChainSearch {
     /// Unlike in RFC 5280, an intermediate that has the name of its issuer counts for the length.
     private void checkBasicConstraints(ParsedCertificate issuer, boolean isRoot)
             throws CertificateException {
-        Optional<BasicConstraints> constraints = issuer.extensions().basicConstraints();
-        if (constraints.isEmpty() && !isRoot) {
+        if (!issuer.isAuthority() && !isRoot) {
             throw new CertificateException(
                     "x509: certificate is not authorized to sign other certificates");
         }
-        if (constraints.isPresent() && chain.size() - 1 > constraints.get().maxIntermediates()) {
+        if (chain.size() - 1 > issuer.extensions().maxIntermediates()) {
             throw new CertificateException(
                     "x509: too many intermediates for path length constraint");
         }

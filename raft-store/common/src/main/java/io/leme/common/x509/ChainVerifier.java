@@ -27,7 +27,7 @@ public final class ChainVerifier {
     private static final int MAX_RSA_BITS = 8192;
 
     private final List<X509Certificate> authorities;
-    private final CertificatePool roots;
+    private final List<ParsedCertificate> roots;
 
     /// A verified chain.
     ///
@@ -54,7 +54,7 @@ public final class ChainVerifier {
             }
         }
         this.authorities = List.copyOf(authorities);
-        this.roots = new CertificatePool(parsed);
+        this.roots = List.copyOf(parsed);
     }
 
     /// With more roots. Unreadable ones cause no warning, because they are those of the system.
@@ -103,8 +103,7 @@ public final class ChainVerifier {
         if (host.isPresent()) {
             HostNames.require(leaf.extensions().names(), host.get());
         }
-        List<ParsedCertificate> chain =
-                new ChainSearch(roots, new CertificatePool(parsed), purpose, now).from(leaf);
+        List<ParsedCertificate> chain = new ChainSearch(roots, parsed, purpose, now).from(leaf);
         return new Verified(
                 leaf,
                 chain.stream()

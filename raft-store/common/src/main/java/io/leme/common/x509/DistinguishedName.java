@@ -1,7 +1,7 @@
 package io.leme.common.x509;
 
 import io.leme.common.x509.der.Der;
-import io.leme.common.x509.der.DerStrings;
+import io.leme.common.x509.der.StringType;
 import java.security.cert.CertificateParsingException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +23,7 @@ public final class DistinguishedName {
         for (Der part : name.rest(Der.SET)) {
             for (Der attribute : part.rest(Der.SEQUENCE)) {
                 String type = attribute.nextIdentifier();
-                Optional<String> value = DerStrings.decode(attribute.next());
+                Optional<String> value = StringType.decode(attribute.next());
                 if (value.isPresent()) {
                     attributes.add(new Attribute(type, value.get()));
                 } else if (onlyStrings) {

@@ -1,22 +1,21 @@
 package io.leme.common.x509;
 
-import io.leme.common.x509.CertificateExtensions.BasicConstraints;
+import static io.leme.common.x509.der.Der.require;
+
 import io.leme.common.x509.der.Der;
-import io.leme.common.x509.der.DerStrings;
-import java.math.BigInteger;
+import io.leme.common.x509.der.StringType;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// A certificate as Go's `x509.ParseCertificate` reads it. Two are equal if their bytes are.
 public final class ParsedCertificate {
@@ -40,9 +39,7 @@ public final class ParsedCertificate {
         this.signed = new SignedContent(der);
         Der fields = signed.fields();
         this.version = version(fields.optional(Der.CONSTRUCTED_0));
-        if (fields.next(Der.INTEGER).integer().signum() < 0) {
-            throw new CertificateParsingException("x509: negative serial number");
-        }
+        require(fields.next(Der.INTEGER).integer().signum() >= 0, "x509: negative serial number");
         if (!Arrays.equals(fields.next(Der.SEQUENCE).encoded(), signed.algorithmIdentifier())) {
             throw new CertificateParsingException(
                     "x509: inner and outer signature algorithm identifiers don't match");
@@ -72,12 +69,9 @@ public final class ParsedCertificate {
     }
 
     private static int version(Optional<Der> field) throws CertificateParsingException {
-        BigInteger index =
-                field.isPresent() ? field.get().last(Der.INTEGER).integer() : BigInteger.ZERO;
-        if (index.signum() < 0 || index.compareTo(BigInteger.TWO) > 0) {
-            throw new CertificateParsingException("x509: invalid version");
-        }
-        return index.intValue() + 1;
+        long index = field.isPresent() ? field.get().last(Der.INTEGER).int64() : 0;
+        require(index >= 0 && index < VERSION_WITH_EXTENSIONS, "x509: invalid version");
+        return (int) index + 1;
     }
 
     /// The unique identifiers of issuer and subject may stand before them.
@@ -115,7 +109,7 @@ public final class ParsedCertificate {
 
     /// Whether its basic constraints say that it belongs to a certificate authority.
     public boolean isAuthority() {
-        return extensions.basicConstraints().map(BasicConstraints::authority).orElse(false);
+        return extensions.isAuthority();
     }
 
     public PublicKeyInfo key() {
@@ -138,11 +132,7 @@ public final class ParsedCertificate {
     /// A certificate of a version without extensions can't say that it is an authority, and may
     /// sign nevertheless.
     void checkSignatureOn(ParsedCertificate child) throws CertificateException {
-        boolean authority =
-                extensions
-                        .basicConstraints()
-                        .map(BasicConstraints::authority)
-                        .orElse(version < VERSION_WITH_EXTENSIONS);
+        boolean authority = isAuthority() || version < VERSION_WITH_EXTENSIONS;
         if (!authority || !extensions.signsCertificates()) {
             throw new CertificateException(
                     "x509: invalid signature: parent certificate cannot sign this kind of"
@@ -154,7 +144,7 @@ public final class ParsedCertificate {
     /// Whether both certify the same, whoever has signed them.
     boolean hasHolderOf(ParsedCertificate other) {
         return subject.equals(other.subject)
-                && key.equals(other.key)
+                && Arrays.equals(key.encoded(), other.key.encoded())
                 && extensions.hasNamesOf(other.extensions);
     }
 
@@ -179,8 +169,9 @@ public final class ParsedCertificate {
     private record Validity(Instant notBefore, Instant notAfter) {
         private static final int UTC_TIME = 0x17;
         private static final int GENERALIZED_TIME = 0x18;
-        private static final Pattern TIME =
-                Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)(\\d\\d)(\\d\\d)(\\d\\d)?(Z|[+-]\\d{4})");
+        private static final String MALFORMED = "x509: malformed time";
+        private static final DateTimeFormatter TIME =
+                DateTimeFormatter.ofPattern("uuuuMMddHHmmssXX", Locale.ROOT);
 
         static Validity parse(Der times) throws CertificateParsingException {
             return new Validity(time(times.next()), time(times.next()));
@@ -188,32 +179,22 @@ public final class ParsedCertificate {
 
         /// A UTCTime has the years 1950 to 2049, and may lack the seconds.
         private static Instant time(Der element) throws CertificateParsingException {
-            String text = DerStrings.ascii(element);
-            boolean shortYear = element.tag() == UTC_TIME;
-            String century = text.compareTo("5") < 0 ? "20" : "19";
-            Matcher time = TIME.matcher(shortYear ? century + text : text);
-            if (!time.matches()
-                    || !(shortYear
-                            || (element.tag() == GENERALIZED_TIME && time.group(6) != null))) {
-                throw new CertificateParsingException("x509: malformed time");
+            String text = StringType.IA5.read(element);
+            if (element.tag() == UTC_TIME) {
+                String century = text.compareTo("5") < 0 ? "20" : "19";
+                text = century + text.replaceFirst("(?<=^\\d{10})(?=\\D)", "00");
+            } else {
+                require(element.tag() == GENERALIZED_TIME, MALFORMED);
             }
             try {
-                return LocalDateTime.of(
-                                number(time, 1),
-                                number(time, 2),
-                                number(time, 3),
-                                number(time, 4),
-                                number(time, 5),
-                                number(time, 6))
-                        .toInstant(ZoneOffset.of(time.group(7)));
+                OffsetDateTime time = OffsetDateTime.parse(text, TIME);
+                require(
+                        Character.isDigit(text.charAt(0)) && TIME.format(time).equals(text),
+                        MALFORMED);
+                return time.toInstant();
             } catch (DateTimeException noDate) {
-                throw new CertificateParsingException("x509: malformed time", noDate);
+                throw new CertificateParsingException(MALFORMED, noDate);
             }
-        }
-
-        private static int number(Matcher time, int group) {
-            String digits = time.group(group);
-            return digits == null ? 0 : Integer.parseInt(digits);
         }
 
         void check(Instant now) throws CertificateException {

@@ -1,29 +1,26 @@
 package io.leme.common.x509;
 
+import static io.leme.common.x509.der.Der.require;
+
 import io.leme.common.x509.der.Der;
 import java.math.BigInteger;
-import java.security.AlgorithmParameters;
-import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
-import java.security.spec.ECFieldFp;
-import java.security.spec.ECGenParameterSpec;
-import java.security.spec.ECParameterSpec;
-import java.security.spec.EllipticCurve;
-import java.util.Arrays;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.crypto.ec.CustomNamedCurves;
 
-/// The public key of a certificate or a signing request. Two keys are equal if their bytes are.
+/// The public key of a certificate or a signing request.
 public final class PublicKeyInfo {
     private static final String RSA = "1.2.840.113549.1.1.1";
+    private static final String DSA = "1.2.840.10040.4.1";
     private static final String ELLIPTIC_CURVE = "1.2.840.10045.2.1";
     private static final String ED25519 = "1.3.101.112";
     private static final String P224 = "1.3.132.0.33";
 
-    /// The curves, with the bytes of a coordinate.
-    private static final Map<String, Integer> CURVES =
-            Map.of(P224, 28, "1.2.840.10045.3.1.7", 32, "1.3.132.0.34", 48, "1.3.132.0.35", 66);
+    private static final Set<String> CURVES =
+            Set.of(P224, "1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35");
 
-    private static final int NULL = 0x05;
     private static final int UNCOMPRESSED = 4;
     private static final int ED25519_BYTES = 32;
 
@@ -52,12 +49,25 @@ public final class PublicKeyInfo {
         Der algorithm = info.next(Der.SEQUENCE);
         byte[] key = info.next(Der.BIT_STRING).wholeBytes();
         byte[] encoded = info.encoded();
-        return switch (algorithm.nextIdentifier()) {
-            case RSA -> new PublicKeyInfo(encoded, Kind.RSA, modulusBits(algorithm, key));
-            case ELLIPTIC_CURVE -> new PublicKeyInfo(encoded, curve(algorithm, key), 0);
+        String type = algorithm.nextIdentifier();
+        Der parameters = algorithm.nextParameters();
+        return switch (type) {
+            case RSA -> new PublicKeyInfo(encoded, Kind.RSA, modulusBits(parameters, key));
+            case ELLIPTIC_CURVE -> new PublicKeyInfo(encoded, curve(parameters, key), 0);
             case ED25519 -> {
-                require(!algorithm.hasNext() && key.length == ED25519_BYTES, "invalid Ed25519 key");
+                require(
+                        !parameters.hasNext() && key.length == ED25519_BYTES,
+                        "x509: invalid Ed25519 key");
                 yield new PublicKeyInfo(encoded, Kind.ED25519, 0);
+            }
+            case DSA -> {
+                Der group = parameters.next(Der.SEQUENCE);
+                for (Der numbers : List.of(Der.of(key), group, group, group)) {
+                    require(
+                            numbers.next(Der.INTEGER).integer().signum() > 0,
+                            "x509: invalid DSA key");
+                }
+                yield new PublicKeyInfo(encoded, Kind.OTHER, 0);
             }
             default -> new PublicKeyInfo(encoded, Kind.OTHER, 0);
         };
@@ -78,57 +88,28 @@ public final class PublicKeyInfo {
     }
 
     private static int modulusBits(Der parameters, byte[] key) throws CertificateParsingException {
-        require(parameters.optional(NULL).isPresent(), "RSA key missing NULL parameters");
+        require(parameters.nextIsNull(), "x509: RSA key missing NULL parameters");
         Der numbers = Der.of(key).next(Der.SEQUENCE);
         BigInteger modulus = numbers.next(Der.INTEGER).integer();
         BigInteger exponent = numbers.next(Der.INTEGER).integer();
-        require(modulus.signum() > 0, "RSA modulus is not a positive number");
+        require(modulus.signum() > 0, "x509: RSA modulus is not a positive number");
         require(
                 exponent.signum() > 0 && exponent.bitLength() < Integer.SIZE,
-                "invalid RSA public exponent");
+                "x509: invalid RSA public exponent");
         return modulus.bitLength();
     }
 
+    /// The JDK also takes a point that is not on its curve.
     private static Kind curve(Der parameters, byte[] point) throws CertificateParsingException {
         String curve = parameters.nextIdentifier();
-        int bytes = CURVES.getOrDefault(curve, 0);
-        require(bytes > 0, "unsupported elliptic curve");
-        require(point.length == 1 + 2 * bytes && point[0] == UNCOMPRESSED, "invalid ECDSA key");
-        var x = new BigInteger(1, point, 1, bytes);
-        var y = new BigInteger(1, point, 1 + bytes, bytes);
-        require(isOn(curveNamed(curve), x, y), "ECDSA key is not a point on its curve");
-        return curve.equals(P224) ? Kind.ECDSA_P224 : Kind.ECDSA;
-    }
-
-    private static EllipticCurve curveNamed(String identifier) throws CertificateParsingException {
+        require(CURVES.contains(curve), "x509: unsupported elliptic curve");
+        require(point.length > 0 && point[0] == UNCOMPRESSED, "x509: invalid ECDSA key");
         try {
-            AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
-            parameters.init(new ECGenParameterSpec(identifier));
-            return parameters.getParameterSpec(ECParameterSpec.class).getCurve();
-        } catch (GeneralSecurityException unknown) {
-            throw new CertificateParsingException("x509: unsupported elliptic curve", unknown);
+            var named = CustomNamedCurves.getByOIDLazy(new ASN1ObjectIdentifier(curve));
+            var _ = named.getCurve().decodePoint(point);
+        } catch (IllegalArgumentException e) {
+            throw new CertificateParsingException("x509: ECDSA key is not a point on its curve", e);
         }
-    }
-
-    private static boolean isOn(EllipticCurve curve, BigInteger x, BigInteger y) {
-        BigInteger prime = ((ECFieldFp) curve.getField()).getP();
-        BigInteger right = x.pow(3).add(curve.getA().multiply(x)).add(curve.getB());
-        return x.max(y).compareTo(prime) < 0 && y.pow(2).subtract(right).mod(prime).signum() == 0;
-    }
-
-    private static void require(boolean valid, String problem) throws CertificateParsingException {
-        if (!valid) {
-            throw new CertificateParsingException("x509: " + problem);
-        }
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof PublicKeyInfo key && Arrays.equals(encoded, key.encoded);
-    }
-
-    @Override
-    public int hashCode() {
-        return Arrays.hashCode(encoded);
+        return curve.equals(P224) ? Kind.ECDSA_P224 : Kind.ECDSA;
     }
 }

@@ -1,103 +1,101 @@
 package io.leme.common.x509;
 
+import io.leme.common.x509.PublicKeyInfo.Kind;
 import io.leme.common.x509.der.Der;
-import java.math.BigInteger;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.Signature;
 import java.security.cert.CertificateParsingException;
+import java.security.spec.MGF1ParameterSpec;
+import java.security.spec.PSSParameterSpec;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// A signature algorithm that Go knows.
-record SignatureAlgorithm(Scheme scheme, Digest digest) {
+/// The signature algorithms that Go knows. The JDK knows more, and finds these by identifier.
+enum SignatureAlgorithm {
+    MD5_RSA(Kind.RSA, "MD5", "1.2.840.113549.1.1.4"),
+    SHA1_RSA(Kind.RSA, "SHA-1", "1.2.840.113549.1.1.5"),
+    SHA1_RSA_OIW(Kind.RSA, "SHA-1", "1.3.14.3.2.29"),
+    SHA256_RSA(Kind.RSA, "SHA-256", "1.2.840.113549.1.1.11"),
+    SHA384_RSA(Kind.RSA, "SHA-384", "1.2.840.113549.1.1.12"),
+    SHA512_RSA(Kind.RSA, "SHA-512", "1.2.840.113549.1.1.13"),
+    SHA256_PSS(Kind.RSA, "SHA-256", SignatureAlgorithm.PSS),
+    SHA384_PSS(Kind.RSA, "SHA-384", SignatureAlgorithm.PSS),
+    SHA512_PSS(Kind.RSA, "SHA-512", SignatureAlgorithm.PSS),
+    ECDSA_SHA1(Kind.ECDSA, "SHA-1", "1.2.840.10045.4.1"),
+    ECDSA_SHA256(Kind.ECDSA, "SHA-256", "1.2.840.10045.4.3.2"),
+    ECDSA_SHA384(Kind.ECDSA, "SHA-384", "1.2.840.10045.4.3.3"),
+    ECDSA_SHA512(Kind.ECDSA, "SHA-512", "1.2.840.10045.4.3.4"),
+    ED25519(Kind.ED25519, "SHA-512", "1.3.101.112");
+
     private static final String PSS = "1.2.840.113549.1.1.10";
     private static final String MGF1 = "1.2.840.113549.1.1.8";
-    private static final String ED25519 = "1.3.101.112";
+    private static final Map<String, SignatureAlgorithm> PSS_BY_DIGEST =
+            Map.of(
+                    "2.16.840.1.101.3.4.2.1", SHA256_PSS,
+                    "2.16.840.1.101.3.4.2.2", SHA384_PSS,
+                    "2.16.840.1.101.3.4.2.3", SHA512_PSS);
 
-    private static final Map<String, Digest> RSA =
-            Map.of(
-                    "1.2.840.113549.1.1.4", Digest.MD5,
-                    "1.2.840.113549.1.1.5", Digest.SHA1,
-                    "1.3.14.3.2.29", Digest.SHA1,
-                    "1.2.840.113549.1.1.11", Digest.SHA256,
-                    "1.2.840.113549.1.1.12", Digest.SHA384,
-                    "1.2.840.113549.1.1.13", Digest.SHA512);
-    private static final Map<String, Digest> ECDSA =
-            Map.of(
-                    "1.2.840.10045.4.1", Digest.SHA1,
-                    "1.2.840.10045.4.3.2", Digest.SHA256,
-                    "1.2.840.10045.4.3.3", Digest.SHA384,
-                    "1.2.840.10045.4.3.4", Digest.SHA512);
-    private static final Map<String, Digest> PSS_DIGESTS =
-            Map.of(
-                    "2.16.840.1.101.3.4.2.1", Digest.SHA256,
-                    "2.16.840.1.101.3.4.2.2", Digest.SHA384,
-                    "2.16.840.1.101.3.4.2.3", Digest.SHA512);
+    final Kind key;
+    final String digest;
+    private final String identifier;
 
-    enum Scheme {
-        RSA,
-        RSA_PSS,
-        ECDSA,
-        ED25519
+    SignatureAlgorithm(Kind key, String digest, String identifier) {
+        this.key = key;
+        this.digest = digest;
+        this.identifier = identifier;
     }
 
-    enum Digest {
-        MD5("MD5", 16),
-        SHA1("SHA-1", 20),
-        SHA256("SHA-256", 32),
-        SHA384("SHA-384", 48),
-        SHA512("SHA-512", 64);
-
-        final String javaName;
-        final int bytes;
-
-        Digest(String javaName, int bytes) {
-            this.javaName = javaName;
-            this.bytes = bytes;
-        }
-    }
-
-    /// Empty for an unknown algorithm.
-    static Optional<SignatureAlgorithm> parse(Der identifier) throws CertificateParsingException {
-        String type = identifier.nextIdentifier();
-        if (type.equals(PSS)) {
-            return pssDigest(identifier).map(each -> new SignatureAlgorithm(Scheme.RSA_PSS, each));
-        }
-        if (type.equals(ED25519) && !identifier.hasNext()) {
-            return Optional.of(new SignatureAlgorithm(Scheme.ED25519, Digest.SHA512));
-        }
-        return Optional.ofNullable(RSA.get(type))
-                .map(each -> new SignatureAlgorithm(Scheme.RSA, each))
-                .or(() ->
-                        Optional.ofNullable(ECDSA.get(type))
-                                .map(each -> new SignatureAlgorithm(Scheme.ECDSA, each)));
+    /// Returns nothing for an unknown algorithm.
+    static Optional<SignatureAlgorithm> parse(Der algorithm) throws CertificateParsingException {
+        String type = algorithm.nextIdentifier();
+        Der parameters = algorithm.nextParameters();
+        return type.equals(PSS)
+                ? pss(parameters)
+                : Stream.of(values())
+                        .filter(each -> each.identifier.equals(type))
+                        .filter(each -> each != ED25519 || !parameters.hasNext())
+                        .findFirst();
     }
 
     /// Go takes PSS only with one digest for message and mask, and with a salt of its length.
-    private static Optional<Digest> pssDigest(Der identifier) {
+    private static Optional<SignatureAlgorithm> pss(Der parameters) {
         try {
-            Der parameters = identifier.next(Der.SEQUENCE);
-            String digest = parameters.next(Der.CONSTRUCTED_0).next(Der.SEQUENCE).nextIdentifier();
-            Der mask = parameters.next(Der.CONSTRUCTED_0 + 1).next(Der.SEQUENCE);
-            BigInteger salt = parameters.next(Der.CONSTRUCTED_0 + 2).next(Der.INTEGER).integer();
+            Der fields = parameters.next(Der.SEQUENCE);
+            String digest = digestIn(fields.next(Der.CONSTRUCTED_0));
+            Der mask = fields.next(Der.CONSTRUCTED_0 + 1).next(Der.SEQUENCE);
+            long salt = fields.next(Der.CONSTRUCTED_0 + 2).next(Der.INTEGER).int64();
+            Optional<Der> trailer = fields.optional(Der.CONSTRUCTED_0 + 3);
             boolean usual =
                     mask.nextIdentifier().equals(MGF1)
-                            && mask.next(Der.SEQUENCE).nextIdentifier().equals(digest)
-                            && hasUsualTrailer(parameters);
-            return Optional.ofNullable(PSS_DIGESTS.get(digest))
-                    .filter(each -> usual && salt.equals(BigInteger.valueOf(each.bytes)));
-        } catch (CertificateParsingException otherParameters) {
+                            && digestIn(mask).equals(digest)
+                            && salt == MessageDigest.getInstance(digest).getDigestLength()
+                            && (trailer.isEmpty() || trailer.get().next(Der.INTEGER).int64() == 1);
+            return Optional.ofNullable(PSS_BY_DIGEST.get(digest)).filter(_ -> usual);
+        } catch (GeneralSecurityException otherParameters) {
             return Optional.empty();
         }
     }
 
-    private static boolean hasUsualTrailer(Der parameters) throws CertificateParsingException {
-        Optional<Der> trailer = parameters.optional(Der.CONSTRUCTED_0 + 3);
-        return trailer.isEmpty()
-                || trailer.get().next(Der.INTEGER).integer().equals(BigInteger.ONE);
+    private static String digestIn(Der field) throws CertificateParsingException {
+        Der algorithm = field.next(Der.SEQUENCE);
+        String type = algorithm.nextIdentifier();
+        Der.require(!algorithm.hasNext() || algorithm.nextIsNull(), "x509: digest with parameters");
+        return type;
     }
 
-    /// The name in Go.
-    @Override
-    public String toString() {
-        return scheme == Scheme.ECDSA ? "ECDSA-" + digest : digest + "-" + scheme;
+    boolean isPss() {
+        return identifier.equals(PSS);
+    }
+
+    Signature verifier() throws GeneralSecurityException {
+        Signature verifier = Signature.getInstance(identifier);
+        if (isPss()) {
+            int salt = MessageDigest.getInstance(digest).getDigestLength();
+            verifier.setParameter(
+                    new PSSParameterSpec(digest, "MGF1", new MGF1ParameterSpec(digest), salt, 1));
+        }
+        return verifier;
     }
 }

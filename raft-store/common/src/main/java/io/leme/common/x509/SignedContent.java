@@ -1,20 +1,20 @@
 package io.leme.common.x509;
 
 import io.leme.common.x509.PublicKeyInfo.Kind;
-import io.leme.common.x509.SignatureAlgorithm.Digest;
-import io.leme.common.x509.SignatureAlgorithm.Scheme;
 import io.leme.common.x509.der.Der;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.MessageDigest;
+import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
-import java.security.spec.MGF1ParameterSpec;
-import java.security.spec.PSSParameterSpec;
+import java.security.interfaces.RSAPublicKey;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Optional;
+import java.util.Set;
 import org.bouncycastle.crypto.signers.ECDSASigner;
 import org.bouncycastle.crypto.util.PublicKeyFactory;
 
@@ -23,6 +23,7 @@ public final class SignedContent {
     private static final String UNSUPPORTED =
             "x509: cannot verify signature: algorithm unimplemented";
     private static final int MIN_RSA_BITS = 1024;
+    private static final short ENCODED_NULL = 0x0500;
 
     private final byte[] content;
     private final byte[] identifier;
@@ -49,21 +50,22 @@ public final class SignedContent {
 
     /// Allows SHA-1, because a collision gains nothing for a requester, who signs with its own key.
     public void checkAsRequest(PublicKeyInfo key) throws CertificateException {
-        check(key, Digest.SHA1);
+        check(key, Set.of("MD5"));
     }
 
     void checkAsCertificate(PublicKeyInfo issuer) throws CertificateException {
-        check(issuer, Digest.SHA256);
+        check(issuer, Set.of("MD5", "SHA-1"));
     }
 
-    private void check(PublicKeyInfo key, Digest weakest) throws CertificateException {
+    private void check(PublicKeyInfo key, Set<String> insecureDigests) throws CertificateException {
         SignatureAlgorithm used =
                 algorithm.orElseThrow(() -> new CertificateException(UNSUPPORTED));
-        if (used.digest().compareTo(weakest) < 0) {
+        if (insecureDigests.contains(used.digest)) {
             throw new CertificateException(
-                    "x509: cannot verify signature: insecure algorithm " + used);
+                    "x509: cannot verify signature: insecure algorithm "
+                            + used.name().replace('_', '-'));
         }
-        if (!fits(used.scheme(), key.kind())) {
+        if (used.key != (key.kind() == Kind.ECDSA_P224 ? Kind.ECDSA : key.kind())) {
             throw new CertificateException(UNSUPPORTED);
         }
         if (key.kind() == Kind.RSA && key.rsaBits() < MIN_RSA_BITS) {
@@ -72,60 +74,50 @@ public final class SignedContent {
         }
         if (!verifies(used, key)) {
             throw new CertificateException(
-                    switch (used.scheme()) {
-                        case RSA, RSA_PSS -> "crypto/rsa: verification error";
-                        case ECDSA -> "x509: ECDSA verification failure";
+                    switch (used.key) {
+                        case OTHER -> UNSUPPORTED;
+                        case RSA -> "crypto/rsa: verification error";
+                        case ECDSA, ECDSA_P224 -> "x509: ECDSA verification failure";
                         case ED25519 -> "x509: Ed25519 verification failure";
                     });
         }
     }
 
-    private static boolean fits(Scheme scheme, Kind key) {
-        return switch (scheme) {
-            case RSA, RSA_PSS -> key == Kind.RSA;
-            case ECDSA -> key == Kind.ECDSA || key == Kind.ECDSA_P224;
-            case ED25519 -> key == Kind.ED25519;
-        };
-    }
-
     private boolean verifies(SignatureAlgorithm used, PublicKeyInfo key) {
         try {
             if (key.kind() == Kind.ECDSA_P224) {
-                return verifiesOnP224(used.digest(), key);
+                return verifiesOnP224(used.digest, key);
             }
-            Signature verifier = verifier(used);
-            verifier.initVerify(
+            Signature verifier = used.verifier();
+            PublicKey signer =
                     KeyFactory.getInstance(key.kind() == Kind.ECDSA ? "EC" : key.kind().name())
-                            .generatePublic(new X509EncodedKeySpec(key.encoded())));
+                            .generatePublic(new X509EncodedKeySpec(key.encoded()));
+            verifier.initVerify(signer);
             verifier.update(content);
-            return verifier.verify(signature);
+            return verifier.verify(signature)
+                    && (!(signer instanceof RSAPublicKey rsa) || isStrict(used, rsa));
         } catch (GeneralSecurityException | IOException | IllegalArgumentException malformed) {
             return false;
         }
     }
 
-    private static Signature verifier(SignatureAlgorithm used) throws GeneralSecurityException {
-        Digest digest = used.digest();
-        return switch (used.scheme()) {
-            case RSA, ECDSA -> Signature.getInstance(digest + "with" + used.scheme());
-            case ED25519 -> Signature.getInstance("Ed25519");
-            case RSA_PSS -> {
-                Signature verifier = Signature.getInstance("RSASSA-PSS");
-                var mask = new MGF1ParameterSpec(digest.javaName);
-                verifier.setParameter(
-                        new PSSParameterSpec(digest.javaName, "MGF1", mask, digest.bytes, 1));
-                yield verifier;
-            }
-        };
+    /// Unlike Go, the JDK takes even numbers in a key, and a DigestInfo without its NULL
+    /// parameters, which stand before the tag and the length of the digest.
+    private boolean isStrict(SignatureAlgorithm used, RSAPublicKey key)
+            throws GeneralSecurityException {
+        var padded = new BigInteger(1, signature).modPow(key.getPublicExponent(), key.getModulus());
+        int digestBits = Byte.SIZE * (2 + MessageDigest.getInstance(used.digest).getDigestLength());
+        return key.getModulus().and(key.getPublicExponent()).testBit(0)
+                && (used.isPss() || padded.shiftRight(digestBits).shortValue() == ENCODED_NULL);
     }
 
-    private boolean verifiesOnP224(Digest digest, PublicKeyInfo key)
+    private boolean verifiesOnP224(String digest, PublicKeyInfo key)
             throws GeneralSecurityException, IOException {
         Der numbers = Der.of(signature).last(Der.SEQUENCE);
         var verifier = new ECDSASigner();
         verifier.init(false, PublicKeyFactory.createKey(key.encoded()));
         return verifier.verifySignature(
-                MessageDigest.getInstance(digest.javaName).digest(content),
+                MessageDigest.getInstance(digest).digest(content),
                 numbers.next(Der.INTEGER).integer(),
                 numbers.last(Der.INTEGER).integer());
     }

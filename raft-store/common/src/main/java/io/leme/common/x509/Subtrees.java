@@ -1,7 +1,7 @@
 package io.leme.common.x509;
 
 import io.leme.common.x509.der.Der;
-import io.leme.common.x509.der.DerStrings;
+import io.leme.common.x509.der.StringType;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.security.cert.CertificateParsingException;
@@ -37,8 +37,8 @@ record Subtrees(
                 case AlternativeNames.ADDRESS -> networks.add(Network.parse(base.content()));
                 case AlternativeNames.URI -> uriDomains.add(uriDomain(base));
                 case AlternativeNames.EMAIL -> {
-                    if (DerStrings.ascii(base).contains("@")) {
-                        mailboxes.add(Mailbox.parse(DerStrings.ascii(base)));
+                    if (StringType.IA5.read(base).contains("@")) {
+                        mailboxes.add(Mailbox.parse(StringType.IA5.read(base)));
                     } else {
                         emailDomains.add(domain(base));
                     }
@@ -72,7 +72,7 @@ record Subtrees(
     }
 
     private static String domain(Der base) throws CertificateParsingException {
-        String domain = DerStrings.ascii(base);
+        String domain = StringType.IA5.read(base);
         if (!DomainNames.isValidConstraint(domain)) {
             throw new CertificateParsingException(
                     "x509: failed to parse constraint " + Quoted.text(domain));

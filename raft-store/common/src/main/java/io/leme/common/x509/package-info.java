@@ -1,6 +1,11 @@
 /// Reads certificates and verifies their chains by the rules of Go's `crypto/x509`, which are those
-/// of etcd and Kubernetes. The JDK's rules differ in both directions: it checks neither the dates
-/// nor the constraints of a root, and it accepts SHA-1 and a host name in the common name.
+/// of etcd and Kubernetes. The JDK checks the signatures. Nothing is fetched from the network.
+///
+/// The JDK's PKIX validator can't be a step of this, because it refuses chains that Go accepts and
+/// has no option against that. For example, it applies DNS constraints to the common name, which is
+/// a user's name here. It also ignores the dates and constraints of a root, and its policy tree can
+/// grow exponentially. The JDK's parser ignores a malformed extension unless it is critical, and
+/// refuses an empty issuer, which Go reads. `GoComparisonTest` compares this package with Go.
 ///
 /// A *root* is a trusted certificate, whoever has signed it. The *leaf* is the certificate of the
 /// other side, which may send *intermediates* with it.

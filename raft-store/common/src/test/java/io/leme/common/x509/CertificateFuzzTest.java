@@ -57,14 +57,10 @@ class CertificateFuzzTest implements FuzzTarget {
     }
 
     private void verify(ParsedCertificate root) {
-        var roots = new CertificatePool(List.of(root));
+        var roots = List.of(root);
         try {
             var _ =
-                    new ChainSearch(
-                                    roots,
-                                    new CertificatePool(List.of()),
-                                    KeyPurpose.CLIENT,
-                                    SampleChain.NOW)
+                    new ChainSearch(roots, List.of(), KeyPurpose.CLIENT, SampleChain.NOW)
                             .from(leaf);
         } catch (CertificateException refused) {
             assertThat(refused).message().startsWith("x509: ");

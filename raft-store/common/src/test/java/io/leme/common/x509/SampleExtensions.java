@@ -2,6 +2,7 @@ package io.leme.common.x509;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -11,9 +12,13 @@ import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.DERNull;
 import org.bouncycastle.asn1.DERSequence;
 import org.bouncycastle.asn1.DERTaggedObject;
+import org.bouncycastle.asn1.x509.AccessDescription;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.DistributionPoint;
+import org.bouncycastle.asn1.x509.DistributionPointName;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
@@ -51,6 +56,19 @@ record SampleExtensions(X509v3CertificateBuilder builder, Map<String, String> op
         addList(Extension.subjectAlternativeName, false, names(""));
         addNameConstraints();
         addPolicies();
+        if (options.containsKey("locations")) {
+            var uri = new GeneralName(GeneralName.uniformResourceIdentifier, "a:b");
+            var access = new AccessDescription(AccessDescription.id_ad_caIssuers, uri);
+            var name = new DistributionPointName(new GeneralNames(uri));
+            var point = new DistributionPoint(name, null, null);
+            addList(Extension.authorityInfoAccess, false, List.of(access));
+            addList(Extension.cRLDistributionPoints, false, List.of(point));
+        }
+        if (options.containsKey("raw")) {
+            String[] raw = options.get("raw").split(":", -1);
+            builder.addExtension(
+                    new ASN1ObjectIdentifier(raw[0]), false, HexFormat.of().parseHex(raw[1]));
+        }
         if (options.containsKey("unknown")) {
             builder.addExtension(
                     new ASN1ObjectIdentifier("1.2.3.4"),

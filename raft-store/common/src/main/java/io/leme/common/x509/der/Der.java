@@ -28,9 +28,12 @@ public final class Der {
     /// The tag `[0]` of a constructed element.
     public static final int CONSTRUCTED_0 = 0xA0;
 
+    private static final int NULL = 0x05;
     private static final int LONG_TAG = 0x1F;
     private static final int LONG_LENGTH = 0x80;
     private static final int MAX_LENGTH_BYTES = 3;
+    private static final String INVALID_IDENTIFIER =
+            "asn1: syntax error: invalid object identifier";
 
     private final byte[] bytes;
     private final int start;
@@ -49,6 +52,12 @@ public final class Der {
     /// A cursor over the elements that follow each other in `bytes`.
     public static Der of(byte[] bytes) {
         return new Der(bytes, 0, 0, bytes.length);
+    }
+
+    public static void require(boolean valid, String problem) throws CertificateParsingException {
+        if (!valid) {
+            throw new CertificateParsingException(problem);
+        }
     }
 
     public int tag() {
@@ -70,30 +79,22 @@ public final class Der {
 
     public Der next() throws CertificateParsingException {
         int first = position;
-        if ((nextByte() & LONG_TAG) == LONG_TAG) {
-            throw new CertificateParsingException("asn1: structure error: tag too large");
-        }
+        require((nextByte() & LONG_TAG) != LONG_TAG, "asn1: structure error: tag too large");
         int length = nextLength();
-        if (length > end - position) {
-            throw new CertificateParsingException("asn1: syntax error: data truncated");
-        }
+        require(length <= end - position, "asn1: syntax error: data truncated");
         position += length;
         return new Der(bytes, first, position - length, position);
     }
 
     public Der next(int tag) throws CertificateParsingException {
-        if (hasNext() && !isNext(tag)) {
-            throw new CertificateParsingException("asn1: structure error: tags don't match");
-        }
+        require(!hasNext() || isNext(tag), "asn1: structure error: tags don't match");
         return next();
     }
 
     /// The next element, after which nothing may follow.
     public Der last(int tag) throws CertificateParsingException {
         Der element = next(tag);
-        if (hasNext()) {
-            throw new CertificateParsingException("asn1: syntax error: trailing data");
-        }
+        require(!hasNext(), "asn1: syntax error: trailing data");
         return element;
     }
 
@@ -123,13 +124,33 @@ public final class Der {
         return value[0] != 0;
     }
 
-    /// Reads an object identifier, and returns it with dots.
+    /// Reads the optional parameters of an algorithm, and returns a cursor before them.
+    public Der nextParameters() throws CertificateParsingException {
+        return of(hasNext() ? next().encoded() : new byte[0]);
+    }
+
+    /// Reads a NULL, and returns false if there is none.
+    public boolean nextIsNull() throws CertificateParsingException {
+        return isNext(NULL) && !next().hasNext();
+    }
+
+    /// Reads an object identifier, and returns it with dots. Go allows 31 bits for each number.
     public String nextIdentifier() throws CertificateParsingException {
+        Der element = next(OBJECT_IDENTIFIER);
+        long number = 0;
+        for (byte digit : element.content()) {
+            require(number <= Integer.MAX_VALUE, INVALID_IDENTIFIER);
+            number = digit < 0 ? (number | (digit & 0x7F)) << 7 : 0;
+        }
+        return element.identifier();
+    }
+
+    /// The content as an object identifier with numbers of any size, as policies may have them.
+    public String identifier() throws CertificateParsingException {
         try {
-            return ASN1ObjectIdentifier.fromContents(next(OBJECT_IDENTIFIER).content()).getId();
+            return ASN1ObjectIdentifier.fromContents(content()).getId();
         } catch (IllegalArgumentException malformed) {
-            throw new CertificateParsingException(
-                    "asn1: syntax error: invalid object identifier", malformed);
+            throw new CertificateParsingException(INVALID_IDENTIFIER, malformed);
         }
     }
 
@@ -141,6 +162,11 @@ public final class Der {
                     "asn1: structure error: integer not minimally-encoded");
         }
         return new BigInteger(content);
+    }
+
+    public long int64() throws CertificateParsingException {
+        require(end - contentStart <= Long.BYTES, "asn1: structure error: integer too large");
+        return integer().longValue();
     }
 
     /// The content as a string of bits, with zeros up to the end of its last byte.
@@ -156,9 +182,7 @@ public final class Der {
     /// The content as a string of bits that is a key or a signature, and so consists of bytes.
     public byte[] wholeBytes() throws CertificateParsingException {
         byte[] bits = bits();
-        if (bytes[contentStart] != 0) {
-            throw new CertificateParsingException("asn1: structure error: incomplete last byte");
-        }
+        require(bytes[contentStart] == 0, "asn1: structure error: incomplete last byte");
         return bits;
     }
 
@@ -172,9 +196,7 @@ public final class Der {
             return first;
         }
         int count = first - LONG_LENGTH;
-        if (count > MAX_LENGTH_BYTES) {
-            throw new CertificateParsingException("asn1: structure error: length too large");
-        }
+        require(count <= MAX_LENGTH_BYTES, "asn1: structure error: length too large");
         int length = 0;
         for (int i = 0; i < count; i++) {
             length = (length << Byte.SIZE) | nextByte();
@@ -187,9 +209,7 @@ public final class Der {
     }
 
     private int nextByte() throws CertificateParsingException {
-        if (!hasNext()) {
-            throw new CertificateParsingException("asn1: syntax error: sequence truncated");
-        }
+        require(hasNext(), "asn1: syntax error: sequence truncated");
         return bytes[position++] & 0xFF;
     }
 }
