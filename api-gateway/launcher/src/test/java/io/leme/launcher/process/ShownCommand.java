@@ -7,26 +7,42 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/// A command in a `console` block of a page, with the output that the page shows below it.
+/// A command in a code block of a page, with the output that a `console` block shows below it.
 ///
 /// Indented lines directly below a command continue it. In the output, `...` stands for anything. A
 /// last line `^C` says that the command runs until it is interrupted. Ages may differ from those
 /// shown.
 record ShownCommand(String line, List<String> output) {
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
+    private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)\n *```$");
     private static final Pattern PROMPT = Pattern.compile("(?m)^\\$ ");
     private static final Pattern AGE = Pattern.compile("(?<= {2})\\d+[sm](\\d+s)?\\b");
     private static final String INTERRUPT = "^C";
 
     /// @param page path from the root of the repository
     static List<ShownCommand> allOn(String page) throws IOException {
-        return BLOCK.matcher(Files.readString(SourceTree.path(page)))
-                .results()
-                .flatMap(block -> PROMPT.splitAsStream(block.group(1)).skip(1))
+        return blocksOn(page, "console")
+                .flatMap(block -> PROMPT.splitAsStream(block).skip(1))
                 .map(text -> text.lines().filter(line -> !line.isBlank()).toList())
                 .map(ShownCommand::of)
                 .toList();
+    }
+
+    /// Returns the commands of all shell blocks, also those without prompts, and drops comments.
+    static List<String> linesOn(String page) throws IOException {
+        Stream<String> bare =
+                blocksOn(page, "sh", "")
+                        .map(block -> block.replaceAll("(?m)(^| +)# .*", ""))
+                        .flatMap(Pattern.compile("\n+(?!\\s|done|})")::splitAsStream);
+        return Stream.concat(allOn(page).stream().map(ShownCommand::line), bare).toList();
+    }
+
+    private static Stream<String> blocksOn(String page, String... languages) throws IOException {
+        return BLOCK.matcher(Files.readString(SourceTree.path(page)))
+                .results()
+                .filter(block -> List.of(languages).contains(block.group(1)))
+                .map(block -> block.group(2).stripIndent());
     }
 
     private static ShownCommand of(List<String> lines) {

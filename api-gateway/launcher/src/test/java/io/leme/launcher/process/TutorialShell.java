@@ -1,21 +1,29 @@
 package io.leme.launcher.process;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
+import io.leme.launcher.GatewayMain;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.TerminalMain;
+import io.leme.store.ImportMain;
+import io.leme.store.PromoteMain;
+import io.leme.store.SnapshotMain;
 import io.leme.store.StoreMain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/// Runs command lines with bash in one folder, and keeps variables from one to the next.
+/// Runs command lines with bash in one folder, and keeps their variables and functions.
 ///
 /// `./leme` in that folder starts the classes of this test run, so nothing is built. Its servers
 /// listen on free ports, which appear in commands and output as the default ports that they stand
@@ -24,11 +32,14 @@ final class TutorialShell implements AutoCloseable {
     private static final long LONGEST_MINUTES = 4;
 
     private static final String RUN =
-            ". ./variables; set -a; eval \"$1\"; code=$?; export -p > \"$2\"; exit $code";
+            "eval \"$3\"; set -a; eval \"$1\"; code=$?; (export -p; declare -f) >$2; exit $code";
 
-    private final int gatewayPort = FreePorts.take();
-    private final int clientPort = FreePorts.take();
-    private final int peerPort = FreePorts.take();
+    private static final Pattern PORT = Pattern.compile("(?<=[: ])(2[3-6](79|80)|6443)\\b");
+
+    private final Map<String, Integer> ports = new HashMap<>();
+    private final int gatewayPort = portFor("6443");
+    private final int clientPort = portFor("2379");
+    private final int peerPort = portFor("2380");
     private final List<Job> jobs = new ArrayList<>();
     private final Path folder;
 
@@ -95,13 +106,32 @@ final class TutorialShell implements AutoCloseable {
         return start(line, "/dev/null");
     }
 
+    /// Starts such a command, and waits until its output passes the assertion.
+    Job await(String line, Consumer<String> assertion) throws IOException {
+        Job job = startBeside(line);
+        assertEventually(() -> {
+            if (job.isRunning()) {
+                assertion.accept(job.output());
+            }
+        });
+        assertThat(job.isRunning()).as("%s runs on: %s", line, job.output()).isTrue();
+        return job;
+    }
+
     private Job start(String line, String variablesTo) throws IOException {
         Path output = Files.createTempFile(folder, "command", ".out");
+        assertThat(line)
+                .as("stays on this machine")
+                .doesNotContainPattern("://(?!localhost:|127\\.0\\.0\\.1:)");
         String onOwnPorts =
-                line.replace(":6443", ":" + gatewayPort).replace(":2379", ":" + clientPort);
-        var builder = new ProcessBuilder("bash", "-c", RUN, "bash", onOwnPorts, variablesTo);
+                PORT.matcher(line).replaceAll(port -> Integer.toString(portFor(port.group())));
+        // The shell does not read the file itself, because the next command may be rewriting it.
+        String variables = Files.readString(folder.resolve("variables"));
+        var builder =
+                new ProcessBuilder("bash", "-c", RUN, "bash", onOwnPorts, variablesTo, variables);
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(List.of("PATH"));
+        environment.merge("PATH", ".:", (path, here) -> here + path);
         environment.put("HOME", folder.toString());
         // The clients end before their garbage matters.
         environment.put("GOGC", "off");
@@ -114,15 +144,24 @@ final class TutorialShell implements AutoCloseable {
         return jobs.getLast();
     }
 
+    private int portFor(String shown) {
+        return ports.computeIfAbsent(shown, _ -> FreePorts.take());
+    }
+
     private String launcher() {
         return """
         #!/usr/bin/env bash
-        client=http://localhost:%1$d peer=http://localhost:%2$d
+        client=http://localhost:%1$d peer=http://127.0.0.1:%2$d
         case $1 in
-          store) (($# == 1)) || exec %4$s "${@:2}"
-            exec %4$s --initial-cluster=default=$peer \\
-            --listen-client-urls=$client --advertise-client-urls=$client \\
-            --listen-peer-urls=$peer --initial-advertise-peer-urls=$peer ;;
+          store) for flag in --{listen,advertise}-client-urls=$client \\
+              --{listen,initial-advertise}-peer-urls=$peer --initial-cluster=default=$peer; do
+              [[ $* == *${flag%%%%=*}* ]] || set -- "$@" "$flag"
+            done
+            exec %4$s "${@:2}" ;;
+          gateway) exec %7$s "${@:2}" --secure-port=%3$d ;;
+          snapshot) exec %8$s "${@:2}" ;;
+          import) exec %9$s "${@:2}" ;;
+          promote) exec %10$s "${@:2}" ;;
           up) exec %5$s "$@" --client-port=%1$d --peer-port=%2$d --gateway-port=%3$d ;;
           env) exec %5$s "$@" ;;
           *) exec %6$s "$@" ;;
@@ -134,7 +173,11 @@ final class TutorialShell implements AutoCloseable {
                         gatewayPort,
                         java(StoreMain.class),
                         java(LemeMain.class),
-                        java(TerminalMain.class));
+                        java(TerminalMain.class),
+                        java(GatewayMain.class),
+                        java(SnapshotMain.class),
+                        java(ImportMain.class),
+                        java(PromoteMain.class));
     }
 
     private static String java(Class<?> main) {

@@ -123,14 +123,7 @@ class TutorialTest {
 
     private static Job startAndAwaitOutput(TutorialShell shell, ShownCommand command)
             throws IOException {
-        Job job = shell.startBeside(command.line());
-        assertEventually(() -> {
-            if (job.isRunning()) {
-                assertShows(command, job.output());
-            }
-        });
-        assertThat(job.isRunning()).as("%s runs on: %s", command.line(), job.output()).isTrue();
-        return job;
+        return shell.await(command.line(), output -> assertShows(command, output));
     }
 
     private static void assertShows(ShownCommand command, String printed) {
