@@ -275,6 +275,7 @@ class OutboundClientTest {
         assertThat(connection.reserve()).isFalse();
         assertThat(channel.isOpen()).isFalse();
         assertThat(connection.failure()).containsInstanceOf(LostConnectionException.class);
+        channel.finishAndReleaseAll();
     }
 
     @ParameterizedTest

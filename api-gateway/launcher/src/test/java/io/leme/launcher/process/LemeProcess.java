@@ -4,6 +4,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.BufferLeaks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,5 +51,6 @@ public final class LemeProcess implements AutoCloseable {
     @Override
     public void close() {
         kill();
+        BufferLeaks.assertNoneIn(log());
     }
 }

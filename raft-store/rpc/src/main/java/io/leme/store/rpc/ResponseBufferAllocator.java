@@ -44,7 +44,7 @@ public final class ResponseBufferAllocator extends AbstractByteBufAllocator {
                         && initialCapacity <= PIECE_BYTES;
         ByteBuffer memory = piece ? take() : null;
         return memory != null
-                ? new Piece(memory, initialCapacity)
+                ? toLeakAwareBuffer(new Piece(memory, initialCapacity))
                 : nettyPool.directBuffer(initialCapacity, maxCapacity);
     }
 
