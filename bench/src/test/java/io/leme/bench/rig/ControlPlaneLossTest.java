@@ -1,11 +1,13 @@
 package io.leme.bench.rig;
 
+import static io.leme.bench.rig.StoryApplication.awaitKubelets;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.fixtures.Promised;
 import io.leme.fixtures.SourceTree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,7 +58,7 @@ class ControlPlaneLossTest {
                         System.out::println);
         StoryApplication.deploy(rig);
         for (Machine worker : rig.workers) {
-            assertEventually(() ->
+            awaitKubelets(() ->
                     rig.control.run(
                             StoryApplication.CURL, worker.address() + StoryApplication.NODE_PORT));
         }
@@ -82,7 +84,7 @@ class ControlPlaneLossTest {
                             for (Machine worker : rig.workers) {
                                 String many =
                                         worker.address() + StoryApplication.NODE_PORT + "/?[1-30]";
-                                assertEventually(() ->
+                                awaitKubelets(() ->
                                         assertThat(
                                                         rig.control
                                                                 .run(StoryApplication.CURL, many)
@@ -100,10 +102,12 @@ class ControlPlaneLossTest {
         machine.run("ip link set eth0 down");
         Instant lost = Instant.now();
         machine.close();
-        assertEventually(() -> assertThat(holder()).isNotEqualTo(machine));
+        assertEventually(
+                Promised.FAILOVER.plus(Promised.CONTROLLER_TAKEOVER),
+                () -> assertThat(holder()).isNotEqualTo(machine));
         Instant acquired = Instant.parse(lease("acquireTime"));
         System.out.println("takeover after " + Duration.between(lost, acquired));
-        assertEventually(() ->
+        awaitKubelets(() ->
                 assertThat(Instant.parse(lease("renewTime")))
                         .isAfter(acquired.plus(AFTER_GRACE_PERIOD)));
         assertThat(rig.kubectl("get endpointslice kubernetes")).doesNotContain(machine.address());
@@ -128,9 +132,8 @@ class ControlPlaneLossTest {
                     "/etc/kubernetes/new-ca.crt");
             worker.run("sh -ec", script);
             rig.restartKubelet(worker);
-            assertEventually(
-                    () -> worker.run("ls /var/lib/kubelet/pki/kubelet-client-current.pem"));
-            assertEventually(() -> assertThat(worker.run("sh -c", OLD_TOKENS)).isEmpty());
+            awaitKubelets(() -> worker.run("ls /var/lib/kubelet/pki/kubelet-client-current.pem"));
+            awaitKubelets(() -> assertThat(worker.run("sh -c", OLD_TOKENS)).isEmpty());
             rig.await("wait --for condition=Ready pods --all");
         }
         rig.controlPlane.leme(survivor, "ca finish --yes");
@@ -140,7 +143,7 @@ class ControlPlaneLossTest {
                 StoryApplication.CURL
                         + "--cacert /tmp/old-ca.crt https://kubernetes.default.svc/api"
                         + " --oauth2-bearer ";
-        assertEventually(() ->
+        awaitKubelets(() ->
                 assertThatThrownBy(() -> inClient(call + oldToken))
                         .hasMessageContaining("error: 401"));
         assertThat(inClient(call + "$(cat token)")).contains("APIVersions");

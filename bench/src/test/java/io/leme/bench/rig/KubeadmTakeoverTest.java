@@ -1,6 +1,6 @@
 package io.leme.bench.rig;
 
-import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.bench.rig.StoryApplication.awaitKubelets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -74,7 +74,7 @@ class KubeadmTakeoverTest {
         image = rig.control.run("ctr -n k8s.io images list -q name~=leme:");
         StoryApplication.deploy(rig);
         for (Machine worker : rig.workers) {
-            assertEventually(() ->
+            awaitKubelets(() ->
                     rig.control.run(
                             StoryApplication.CURL, worker.address() + StoryApplication.NODE_PORT));
         }
@@ -96,7 +96,7 @@ class KubeadmTakeoverTest {
                             long before = Files.size(writer.log());
                             rig.kubectl("set env deployment/web STEP=" + name);
                             rig.await("rollout status deployment/web");
-                            assertEventually(() ->
+                            awaitKubelets(() ->
                                     assertThat(Files.size(writer.log())).isGreaterThan(before));
                         });
         List<String> written = Files.readAllLines(writer.log());
@@ -192,13 +192,13 @@ class KubeadmTakeoverTest {
     private void replace(Machine machine, String manifest) throws Exception {
         String old = listener(machine, 6443);
         machine.write(API_SERVER, manifest);
-        assertEventually(() -> assertThat(listener(machine, 6443)).isNotIn("", old));
+        awaitKubelets(() -> assertThat(listener(machine, 6443)).isNotIn("", old));
         awaitApiServer(machine);
     }
 
     private void awaitApiServer(Machine machine) {
-        assertEventually(() -> assertThat(get(machine, "/readyz")).isEqualTo("ok"));
-        assertEventually(() ->
+        awaitKubelets(() -> assertThat(get(machine, "/readyz")).isEqualTo("ok"));
+        awaitKubelets(() ->
                 assertThat(rig.kubectl("get endpointslice kubernetes"))
                         .contains(machine.address()));
     }
@@ -213,7 +213,7 @@ class KubeadmTakeoverTest {
             machine.run("mv", MANIFESTS + pod + ".yaml", "/etc/kubernetes");
         }
         for (Machine machine : rig.machines()) {
-            assertEventually(() ->
+            awaitKubelets(() ->
                     assertThat(machine.run("ss -Hatnp sport " + port)).doesNotContain("pid="));
         }
     }

@@ -2,7 +2,7 @@ package io.leme.bench.rig;
 
 import static io.leme.bench.rig.StoryApplication.CURL;
 import static io.leme.bench.rig.StoryApplication.NODE_PORT;
-import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.bench.rig.StoryApplication.awaitKubelets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -80,7 +80,7 @@ class RealClusterStoryTest {
                 awaitAllPods(from, worker.address() + NODE_PORT);
             }
         }
-        assertEventually(() -> assertThat(inClient(CURL + "http://web")).startsWith("web-"));
+        awaitKubelets(() -> assertThat(inClient(CURL + "http://web")).startsWith("web-"));
     }
 
     @Test
@@ -114,7 +114,7 @@ class RealClusterStoryTest {
 
         rig.kubectl("patch configmap settings -p {\"data\":{\"colour\":\"green\"}}");
 
-        assertEventually(() -> {
+        awaitKubelets(() -> {
             // Otherwise the kubelet looks at the pod only once a minute.
             rig.kubectl("annotate --overwrite pod client sync=" + System.nanoTime());
             assertThat(inClient("cat /settings/colour")).isEqualTo("green");
@@ -132,7 +132,7 @@ class RealClusterStoryTest {
                 "kubectl", Polling.NORMAL, () -> forward.logTail().contains("Forwarding from"));
 
         assertThat(rig.control.run(CURL + "127.0.0.1:8000/index.html")).isEqualTo(pod);
-        assertEventually(() -> assertThat(rig.kubectl("logs", pod)).contains("url:/index.html"));
+        awaitKubelets(() -> assertThat(rig.kubectl("logs", pod)).contains("url:/index.html"));
         assertThat(
                         rig.control.run(
                                 "sh -c",
@@ -200,7 +200,7 @@ class RealClusterStoryTest {
         second.close();
 
         rig.await("wait --for condition=Ready=Unknown node/worker-2");
-        assertEventually(
+        awaitKubelets(
                 () -> assertThat(webPods()).extracting(WebPod::node).containsOnly("worker-1"));
         awaitAllPods(rig.control, first.address() + NODE_PORT);
     }
@@ -227,7 +227,7 @@ class RealClusterStoryTest {
     }
 
     private void awaitAllPods(Machine from, String service) {
-        assertEventually(() -> assertAllPods(from, service));
+        awaitKubelets(() -> assertAllPods(from, service));
     }
 
     private void assertAllPods(Machine from, String service) throws Exception {

@@ -5,16 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.leme.bench.cluster.ServerProcess;
+import io.leme.fixtures.Eventually;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /// The web servers and the pod `client` of `story.yaml`.
 final class StoryApplication {
+    /// A kubelet looks at a pod only once a minute, and backs off after a failure.
+    private static final Duration KUBELET_BOUND = Duration.ofMinutes(4);
+
     static final String CURL = "curl -fsS --max-time 60 ";
     static final String NODE_PORT = ":30080";
 
     private StoryApplication() {}
+
+    static void awaitKubelets(Eventually.Assertion assertion) {
+        Eventually.assertEventually(KUBELET_BOUND, assertion);
+    }
 
     static void deploy(Rig rig) throws Exception {
         rig.control.write("/tmp/story.yaml", RigDirectory.resource("story.yaml"));
@@ -35,7 +44,7 @@ final class StoryApplication {
                                         + "$0 $1; sleep 0.2; done; echo gave up",
                                 rig.workers.getFirst().address() + NODE_PORT,
                                 rig.workers.getLast().address() + NODE_PORT));
-        eventually(() -> !client.logTail().isEmpty());
+        eventually(KUBELET_BOUND, () -> !client.logTail().isEmpty());
         try {
             assertThatCode(change).doesNotThrowAnyException();
         } finally {

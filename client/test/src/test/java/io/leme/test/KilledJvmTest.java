@@ -3,6 +3,7 @@ package io.leme.test;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.Promised;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,10 +37,12 @@ class KilledJvmTest {
 
             tests.destroyForcibly();
 
-            assertEventually(() -> {
-                assertThat(servers).noneMatch(ProcessHandle::isAlive);
-                assertThat(data).doesNotExist();
-            });
+            assertEventually(
+                    Promised.SHUTDOWN,
+                    () -> {
+                        assertThat(servers).noneMatch(ProcessHandle::isAlive);
+                        assertThat(data).doesNotExist();
+                    });
         } finally {
             tests.destroyForcibly();
         }

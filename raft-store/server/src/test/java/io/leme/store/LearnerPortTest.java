@@ -15,7 +15,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// The client port of a member without a vote.
 @Tag("cluster")
 class LearnerPortTest {
-    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final String REFUSED = "etcdserver: rpc not supported for learner";
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -45,7 +43,6 @@ class LearnerPortTest {
             String all = founders + ",learner=" + learnerPeer;
             try (RunningStore learner = start("learner", learnerPeer, all, "existing")) {
                 Eventually.eventually(
-                        BOUND,
                         "the learner says so",
                         () ->
                                 post(learner, "maintenance/status", "{}")

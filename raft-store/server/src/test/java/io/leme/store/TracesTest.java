@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// What a collector of traces is told by a store.
 @Tag("server")
 class TracesTest {
-    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final String TRACE = "0af7651916cd43dd8448eb211c80319c";
     private static final String PARENT = "b7ad6b7169203331";
     private static final String PUT = "etcdserverpb.KV/Put";
@@ -173,7 +171,6 @@ class TracesTest {
 
         Span await(Predicate<Span> wanted) {
             return Eventually.poll(
-                    BOUND,
                     () -> "a span; told: " + told,
                     () -> spans().stream().filter(wanted).findFirst());
         }

@@ -8,6 +8,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.leme.fixtures.Promised;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
@@ -66,6 +67,7 @@ class WatchPortTest {
         var put = PutRequest.newBuilder().setKey(key).setValue(value).build();
         long first = KVGrpc.newBlockingStub(channel).put(put).getHeader().getRevision();
         assertEventually(
+                Promised.FORMAT_CHANGE,
                 () -> assertThat(store.get("/metrics")).contains("leme_store_storage_format 2.0"));
         var _ = KVGrpc.newBlockingStub(channel).put(put);
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.client.kv.ByteSequence;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.encryption.EncryptionFile;
@@ -142,9 +143,11 @@ class EncryptionAtRestTest {
                         + base64(PUBLIC)
                         + "}]}, identity: {}, "
                         + old);
-        Eventually.assertEventually(() ->
-                assertThat(gateway.get(SECRETS + "?resourceVersion=0").body())
-                        .contains(base64(PASSWORD)));
+        Eventually.assertEventually(
+                Promised.ENCRYPTION_RELOAD,
+                () ->
+                        assertThat(gateway.get(SECRETS + "?resourceVersion=0").body())
+                                .contains(base64(PASSWORD)));
 
         replace(gateway, SECRETS);
         String rewritten = stored(store, KEY);

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.JsonWebToken;
+import io.leme.fixtures.Promised;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.CertificateProfile;
@@ -67,16 +68,19 @@ class GatewayKeyChangeTest {
                         folder.resolve("pki/" + file), read("pki/" + file) + read("next/" + file));
             }
             replace(List.of("service-accounts.key", "server.key", "server.crt"));
-            assertEventually(() -> assertPublished(newClient, 2));
+            assertEventually(Promised.RELOAD, () -> assertPublished(newClient, 2));
             String newToken = token(oldClient);
             assertThat(isAccepted(oldClient, oldToken)).isTrue();
 
             replace(BUNDLES);
-            assertEventually(() -> assertPublished(newClient, 1));
+            assertEventually(Promised.RELOAD, () -> assertPublished(newClient, 1));
             assertThat(isAccepted(newClient, oldToken)).isFalse();
             assertThat(isAccepted(newClient, newToken)).isTrue();
-            assertEventually(() ->
-                    assertThat(send(oldClient, ACCOUNTS, "").path("code").asInt()).isEqualTo(401));
+            assertEventually(
+                    Promised.RELOAD,
+                    () ->
+                            assertThat(send(oldClient, ACCOUNTS, "").path("code").asInt())
+                                    .isEqualTo(401));
             double end =
                     (double) server.read().certificate().getNotAfter().toInstant().getEpochSecond();
             assertThat(newClient.send("GET", "/metrics", "", "Accept", "*/*").body())

@@ -9,6 +9,7 @@ import io.leme.common.jwt.JsonWebToken;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.tls.Identity;
+import io.leme.fixtures.Promised;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PemFiles;
@@ -193,17 +194,19 @@ class ServingFlagsTest {
                 folder.resolve("proxies.crt"),
                 StandardCopyOption.REPLACE_EXISTING);
 
-        assertEventually(() -> assertThat(whoAmI(proxy)).isEqualTo("401"));
+        assertEventually(Promised.RELOAD, () -> assertThat(whoAmI(proxy)).isEqualTo("401"));
         assertThat(whoAmI(client(next, "front"))).contains("bob");
         String both =
                 Files.readString(proxies.authorityCertificate())
                         + Files.readString(next.authorityCertificate());
-        assertEventually(() ->
-                assertThat(
-                                json(gateway.get(PUBLISHED))
-                                        .at("/data/requestheader-client-ca-file")
-                                        .asText())
-                        .isEqualTo(both));
+        assertEventually(
+                Promised.RELOAD,
+                () ->
+                        assertThat(
+                                        json(gateway.get(PUBLISHED))
+                                                .at("/data/requestheader-client-ca-file")
+                                                .asText())
+                                .isEqualTo(both));
     }
 
     @Test

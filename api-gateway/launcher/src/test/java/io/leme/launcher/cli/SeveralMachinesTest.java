@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.fixtures.Promised;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.store.config.MemberDirectory;
@@ -80,7 +81,7 @@ class SeveralMachinesTest {
         }
 
         b.leme().output("member remove b");
-        eventually(b::isStopped);
+        eventually(Promised.SHUTDOWN, b::isStopped);
         assertEventually(() -> assertThat(d.votes()).containsExactly(false, true));
     }
 

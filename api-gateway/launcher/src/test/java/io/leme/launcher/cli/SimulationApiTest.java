@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.RawClient;
 import java.nio.file.Path;
@@ -45,9 +46,11 @@ class SimulationApiTest {
             String[] eve = {"Content-Type", "application/json", "Impersonate-User", "eve"};
             assertThat(client.send("POST", bindings, EVE_IS_ADMIN, admin).statusCode())
                     .isEqualTo(201);
-            Eventually.assertEventually(() ->
-                    assertThat(client.send("GET", "/api/v1/pods", "", eve).statusCode())
-                            .isEqualTo(200));
+            Eventually.assertEventually(
+                    Promised.RULE_CHANGE,
+                    () ->
+                            assertThat(client.send("GET", "/api/v1/pods", "", eve).statusCode())
+                                    .isEqualTo(200));
 
             assertThat(client.send("POST", RULES, RULE, eve).statusCode()).isEqualTo(403);
             assertThat(client.send("POST", RULES, RULE, admin).statusCode()).isEqualTo(201);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.cli.StoreCommands;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.codec.syntax.YamlDocument;
 import io.leme.store.archive.bucket.FolderBucket;
@@ -79,6 +80,7 @@ final class UpFromArchiveTest {
             // A stop waits only two seconds for the archive.
             long written = System.currentTimeMillis();
             Eventually.assertEventually(
+                    Promised.ARCHIVE_HEAD,
                     () -> assertThat(completeMillis(archive)).isGreaterThan(written));
             return between;
         }

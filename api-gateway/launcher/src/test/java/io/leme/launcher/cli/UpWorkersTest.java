@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.fixtures.Promised;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.codec.syntax.YamlDocument;
@@ -146,7 +147,7 @@ final class UpWorkersTest {
                   usage-bootstrap-authentication: 'true'}
                 """);
         Requester joining = bearer("abcdef.0123456789abcdef");
-        assertEventually(() -> joining.get("/api"));
+        assertEventually(Promised.RULE_CHANGE, () -> joining.get("/api"));
 
         admin.expect(
                 200,
@@ -154,7 +155,7 @@ final class UpWorkersTest {
                 SYSTEM + "secrets/bootstrap-token-abcdef",
                 "stringData: {expiration: '2020-01-01T00:00:00Z'}");
 
-        assertEventually(() -> joining.expect(401, "GET", "/api", ""));
+        assertEventually(Promised.RULE_CHANGE, () -> joining.expect(401, "GET", "/api", ""));
     }
 
     @Test

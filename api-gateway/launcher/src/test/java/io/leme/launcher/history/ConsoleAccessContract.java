@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,8 @@ abstract class ConsoleAccessContract {
                  {'apiGroups': [''], 'resources': ['namespaces'], 'verbs': ['list']}]}
                 """);
         gateway.bind("carol", "", "console");
-        Eventually.eventually(() -> code("POST", "/console/links", CAROL) == 201);
+        Eventually.eventually(
+                Promised.RULE_CHANGE, () -> code("POST", "/console/links", CAROL) == 201);
         String link = token("/console/links", CAROL);
         String session = token("/console/sessions", link);
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
@@ -178,8 +179,11 @@ final class HistoryGateway implements AutoCloseable {
                  {'namespace': '%s', 'verb': '%s', 'resource': '%s', 'name': '%s'}}}
                 """
                         .formatted(user, namespace, verb, resources.replaceAll(",.*", ""), name);
-        Eventually.assertEventually(() ->
-                assertThat(send("", "POST", REVIEWS, review).body()).contains("\"allowed\":true"));
+        Eventually.assertEventually(
+                Promised.RULE_CHANGE,
+                () ->
+                        assertThat(send("", "POST", REVIEWS, review).body())
+                                .contains("\"allowed\":true"));
     }
 
     /// @param namespace empty for all

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.fixtures.Programs;
+import io.leme.fixtures.Promised;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.PemFiles;
@@ -124,7 +125,9 @@ class AccessFlagsTest {
     void theChangedFileTakesEffect() throws Exception {
         String token = provider.token("", "sub: jo");
 
-        eventually(() -> send(request(token, "/api/v1/pods")).statusCode() == 200);
+        eventually(
+                Promised.RULE_CHANGE,
+                () -> send(request(token, "/api/v1/pods")).statusCode() == 200);
     }
 
     @Test

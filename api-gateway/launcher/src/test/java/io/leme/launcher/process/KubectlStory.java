@@ -4,10 +4,12 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.Eventually;
 import io.leme.launcher.process.Transcript.Expected;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -40,7 +42,7 @@ public final class KubectlStory implements AutoCloseable {
             List<String> lines = step.lines().stream().map(this::named).toList();
             switch (step.sign()) {
                 case '$' -> expect(text, Expected.of(lines));
-                case '?' -> assertEventually(() -> expect(text, Expected.of(lines)));
+                case '?' -> assertEventually(boundOf(text), () -> expect(text, Expected.of(lines)));
                 case '>' -> keep(text);
                 case '&' -> start(text);
                 case '~' -> assertEventually(() -> expectBackground(Expected.of(lines)));
@@ -113,5 +115,10 @@ public final class KubectlStory implements AutoCloseable {
             background.destroy();
             background.waitFor();
         }
+    }
+
+    /// In real time, a CronJob runs at the next full minute.
+    private static Duration boundOf(String command) {
+        return Eventually.DEFAULT_BOUND.plusMinutes(command.contains("cronjob") ? 1 : 0);
     }
 }

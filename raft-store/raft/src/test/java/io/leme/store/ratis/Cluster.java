@@ -2,7 +2,10 @@ package io.leme.store.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
+import io.leme.fixtures.LoadAdjustedClock;
+import io.leme.fixtures.Promised;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
@@ -280,6 +283,7 @@ public final class Cluster implements AutoCloseable {
         List<Node> among = members.stream().map(this::node).toList();
         var leader = new AtomicReference<Node>();
         eventually(
+                Promised.FAILOVER,
                 "a leader",
                 () -> {
                     if (among.stream().noneMatch(node -> node.division().getInfo().isLeader())) {
@@ -336,11 +340,15 @@ public final class Cluster implements AutoCloseable {
         return members().stream().filter(other -> other != member).toList();
     }
 
-    /// Waits for a condition, at most [#PATIENCE].
+    /// Waits for a condition. Polls at a fixed rate, on which [#passTime] depends.
     public static void eventually(String what, BooleanSupplier condition) {
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        eventually(Eventually.DEFAULT_BOUND, what, condition);
+    }
+
+    private static void eventually(Duration bound, String what, BooleanSupplier condition) {
+        long until = LoadAdjustedClock.nanos() + bound.toNanos();
         while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > until) {
+            if (LoadAdjustedClock.nanos() > until) {
                 throw new AssertionError("still not: " + what);
             }
             try {

@@ -192,7 +192,7 @@ class RequestAdmissionTest {
 
     private void awaitMebibytes(int count) {
         Eventually.eventually(
-                BOUND, count + " MiB are reserved", () -> pool.reservedBytes() / MEBIBYTE == count);
+                count + " MiB are reserved", () -> pool.reservedBytes() / MEBIBYTE == count);
     }
 
     /// With retries, gRPC flushes a message before it ends the stream, at times in a frame of its

@@ -19,7 +19,6 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +111,6 @@ final class InProcessMember implements AutoCloseable {
     /// Repeats an idempotent call while the cluster is between two leaders, as clients do.
     static <T> T whenAvailable(Supplier<T> call) {
         return Eventually.poll(
-                Duration.ofMinutes(2),
                 () -> "the cluster is available",
                 () -> {
                     try {
@@ -136,7 +134,7 @@ final class InProcessMember implements AutoCloseable {
 
     /// Waits for a halt, and stops the member.
     void awaitHalt() {
-        Eventually.eventually(Duration.ofMinutes(2), name + " halts", () -> !halts.isEmpty());
+        Eventually.eventually(name + " halts", () -> !halts.isEmpty());
         server.close();
         halts.clear();
         stop();

@@ -15,7 +15,6 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -51,8 +50,7 @@ class SelfRepairTest {
     void aDamagedStateIsCopiedFromTheOthersUpToTheLimit() throws Exception {
         startThree();
         Path known = a.directory.resolve("known-members");
-        Eventually.eventually(
-                Duration.ofMinutes(2), "the members are saved", () -> Files.exists(known));
+        Eventually.eventually("the members are saved", () -> Files.exists(known));
         for (FileDamage damage : FileDamage.values()) {
             a.stop();
             b.put("before " + damage);
@@ -84,8 +82,7 @@ class SelfRepairTest {
                     MemberAddRequest.newBuilder().addPeerURLs(d.peerUrl).setIsLearner(true).build();
             var _ = InProcessMember.whenAvailable(() -> b.cluster().memberAdd(add));
             d.start(founders + ",d=" + d.peerUrl, "--initial-cluster-state=existing").awaitReady();
-            Eventually.eventually(
-                    Duration.ofMinutes(2), "the change is applied", () -> knows(b, d));
+            Eventually.eventually("the change is applied", () -> knows(b, d));
             FileDamage.CUT.applyTo(state(), ".sst");
 
             a.start(founders);

@@ -4,6 +4,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
+import io.leme.fixtures.Promised;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.meta.NamespacedName;
@@ -27,7 +28,7 @@ record WebhookSteps(StoryObjects objects, StepChoice choice) {
                     objects.of(StoryObjects.WEBHOOK),
                     webhook -> {
                         objects.api.delete(webhook);
-                        eventually(() -> !isInForce());
+                        eventually(Promised.RULE_CHANGE, () -> !isInForce());
                     });
         } else if (objects.of(StoryObjects.WEBHOOK).findAny().isEmpty()) {
             choice.offer(10, "a webhook fails", this::fail);
@@ -78,7 +79,7 @@ record WebhookSteps(StoryObjects objects, StepChoice choice) {
                                 rule[0],
                                 rule[1],
                                 StoryCluster.USER));
-        eventually(this::isInForce);
+        eventually(Promised.RULE_CHANGE, this::isInForce);
     }
 
     private boolean isInForce() {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class LeaderElectionTest {
     private static final String NAMESPACE = "elections";
 
-    /// Longer than a restart takes on a slow machine, and shorter than what the test waits.
+    /// Longer than a restart takes on a slow machine, and than what the test waits.
     private static final Duration LEASE = Duration.ofMinutes(3);
 
     private static final Duration RENEW = Duration.ofMinutes(2);

@@ -13,13 +13,13 @@ import io.leme.client.kv.RangeOptions;
 import io.leme.client.maintenance.MemberStatus;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.FreePorts;
+import io.leme.fixtures.Promised;
 import io.leme.fixtures.ServerJvm;
 import io.leme.launcher.process.LemeProcess;
 import io.leme.launcher.process.LinkedRelease;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,6 @@ class FailoverStoryTest {
     private static final int WRITES_PER_LEADER = 50;
 
     private static final String PREFIX = "writes/";
-    private static final Duration BOUND = Duration.ofMinutes(4);
 
     private final List<String> urls = List.of(freeUrl(), freeUrl(), freeUrl());
     private final List<String> peers = List.of(freeUrl(), freeUrl(), freeUrl());
@@ -79,6 +78,8 @@ class FailoverStoryTest {
         // A busy machine may have had an election meanwhile.
         long term = makeLeader(first, client);
         doomed.kill();
+        int underWay = acknowledged.size() + WRITERS;
+        eventually(Promised.FAILOVER, "writes go on", () -> acknowledged.size() > underWay);
         awaitMoreWrites(writers);
         writing = false;
         writers.forEach(CompletableFuture::join);
@@ -137,7 +138,7 @@ class FailoverStoryTest {
     }
 
     private static <T> T whenAvailable(Supplier<T> call) {
-        return poll(BOUND, () -> "the store answers", () -> unlessUnavailable(call));
+        return poll(() -> "the store answers", () -> unlessUnavailable(call));
     }
 
     /// Empty after the failures that an election causes, which a busy machine may have at any time.

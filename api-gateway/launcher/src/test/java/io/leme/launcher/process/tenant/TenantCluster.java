@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.leme.fixtures.Promised;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -92,10 +93,12 @@ record TenantCluster(TenantClient client, List<Target> targets) {
     }
 
     private void awaitReadable(Caller caller, String path) {
-        assertEventually(() ->
-                assertThat(client.send(caller, RawRequest.get(path)).code())
-                        .as("%s reads %s", caller, path)
-                        .isEqualTo(200));
+        assertEventually(
+                Promised.RULE_CHANGE,
+                () ->
+                        assertThat(client.send(caller, RawRequest.get(path)).code())
+                                .as("%s reads %s", caller, path)
+                                .isEqualTo(200));
     }
 
     private Set<JsonNode> rulesToAggregate(String role) {

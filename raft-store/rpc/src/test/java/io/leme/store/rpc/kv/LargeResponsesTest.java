@@ -32,7 +32,6 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -48,7 +47,6 @@ class LargeResponsesTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final int ROOM = 16;
     private static final int LARGE = 12;
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     private final ResponseBufferAllocator buffers = new ResponseBufferAllocator(0);
     private final ResponseMemory memory =
@@ -111,7 +109,7 @@ class LargeResponsesTest {
         unread.sendMessage(mebibytes(LARGE));
         unread.halfClose();
         Eventually.eventually(
-                BOUND, "an answer waits", () -> takenBytes() - others > (LARGE - 1L) * MEBIBYTE);
+                "an answer waits", () -> takenBytes() - others > (LARGE - 1L) * MEBIBYTE);
         var keys = KVGrpc.newBlockingStub(connect());
         assertThatThrownBy(() -> keys.range(mebibytes(LARGE)))
                 .hasMessageStartingWith("RESOURCE_EXHAUSTED");
@@ -119,7 +117,7 @@ class LargeResponsesTest {
 
         end.accept(unread, connection);
 
-        Eventually.eventually(BOUND, "its memory is free", () -> takenBytes() - others < MEBIBYTE);
+        Eventually.eventually("its memory is free", () -> takenBytes() - others < MEBIBYTE);
         assertThat(keys.range(mebibytes(LARGE)).getKvsCount()).isEqualTo(LARGE);
     }
 

@@ -177,7 +177,7 @@ class SnapshotArchivesTest {
         database((content, whileWaiting) -> {
             whileWaiting.run();
             closing.start();
-            Eventually.eventually(BOUND, "the wait ends", () -> ends(whileWaiting));
+            Eventually.eventually("the wait ends", () -> ends(whileWaiting));
         });
 
         assertThat(closing.join(BOUND)).isTrue();

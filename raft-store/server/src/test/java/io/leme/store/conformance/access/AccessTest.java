@@ -53,7 +53,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 @Tag("cluster")
 class AccessTest {
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     /// How long is waited for an answer that must not come.
     private static final Duration IN_VAIN = Duration.ofSeconds(1);
@@ -137,11 +136,10 @@ class AccessTest {
         byte[] key = Files.readAllBytes(revoked.key());
         certificates.issue("c", "stranger");
         outsider.start();
-        Eventually.eventually(BOUND, "it serves clients", () -> outsider.status().isGiven());
+        Eventually.eventually("it serves clients", () -> outsider.status().isGiven());
         Files.write(revoked.key(), key);
         Files.write(revoked.certificate(), certificate);
         Eventually.eventually(
-                BOUND,
                 "a peer refuses the revoked certificate",
                 () -> members.stream().anyMatch(member -> member.logTail().contains(" revoked")));
     }
@@ -232,7 +230,7 @@ class AccessTest {
 
     /// Whether a member that serves clients has no say in the cluster.
     private static boolean isOutside(Member member) {
-        Eventually.eventually(BOUND, "it serves clients", () -> member.status().isGiven());
+        Eventually.eventually("it serves clients", () -> member.status().isGiven());
         return !member.client().call(KVGrpc.getPutMethod(), PUT, IN_VAIN).isGiven();
     }
 

@@ -24,7 +24,6 @@ import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -116,7 +115,6 @@ final class PointInTimeTest {
     private static LocateResponse locate(Cluster cluster, long millis) {
         var request = LocateRequest.newBuilder().setTimeMillis(millis).build();
         return Eventually.poll(
-                Duration.ofMinutes(2),
                 () -> "a revision after " + millis,
                 () ->
                         cluster.awaitLeader().client().call(HistoryGrpc.getLocateMethod(), request)

@@ -126,7 +126,6 @@ class SnapshotTest {
     private static void grows(Member first, Member place, Content content) {
         var request = MemberAddRequest.newBuilder().addPeerURLs(peerUrl(place.settings())).build();
         Eventually.eventually(
-                BOUND,
                 "a member is added",
                 () -> first.client().call(ClusterGrpc.getMemberAddMethod(), request).isGiven());
         try (Member second =

@@ -97,7 +97,6 @@ final class Side implements AutoCloseable {
     /// Waits until no watcher is behind, as the server's own gauge has it.
     void awaitNoneBehind() {
         Eventually.eventually(
-                BOUND,
                 member.settings().name() + " has no watcher behind",
                 () -> NONE_BEHIND.matcher(metrics()).find());
     }

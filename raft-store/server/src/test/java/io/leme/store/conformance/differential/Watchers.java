@@ -6,7 +6,6 @@ import io.leme.store.conformance.differential.step.Known;
 import io.leme.store.conformance.differential.step.Step;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.WatchResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +13,6 @@ import java.util.TreeSet;
 
 /// The watchers of a run, on both sides, and what they must have received.
 final class Watchers {
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     private final Side etcd;
     private final Side leme;
@@ -99,7 +97,6 @@ final class Watchers {
     private List<Difference> catchUp() {
         for (Side side : List.of(etcd, leme)) {
             Eventually.eventually(
-                    BOUND,
                     side + " delivers revision " + known.revision() + " to the watcher of all keys",
                     () ->
                             known.revision() <= 1
@@ -117,7 +114,6 @@ final class Watchers {
         for (Side side : List.of(etcd, leme)) {
             var journal = side.journal(one.stream());
             Eventually.poll(
-                    BOUND,
                     () ->
                             side
                                     + " delivers to "

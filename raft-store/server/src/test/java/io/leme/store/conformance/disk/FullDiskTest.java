@@ -13,6 +13,7 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.store.base.Bytes;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
@@ -45,6 +46,9 @@ import org.junit.jupiter.api.Test;
 class FullDiskTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
 
+    /// The times of the health checks grow with the members' election timeout.
+    private static final int ELECTION_SECONDS = 3;
+
     @Test
     void aMemberStartsOnAFullDiskAndLetsItsUserMakeRoom() throws IOException {
         try (SmallDisk disk = SmallDisk.mount(128);
@@ -62,7 +66,7 @@ class FullDiskTest {
                 assertThat(++stored).as(member::logTail).isLessThan(128);
             }
             assertThat(stored).isGreaterThan(10);
-            Eventually.eventually(BOUND, "the alarm", () -> alarms(member).getAlarmsCount() == 1);
+            Eventually.eventually("the alarm", () -> alarms(member).getAlarmsCount() == 1);
 
             member.kill();
             fill(disk.root().resolve("other"));
@@ -106,24 +110,26 @@ class FullDiskTest {
 
             Path filler = disk.root().resolve("other");
             leave(filler, 5 << 20);
-            Eventually.assertEventually(() -> {
-                assertThat(health(full)).isEqualTo(ServingStatus.NOT_SERVING);
-                assertThat(full.status().orFail().getErrorsList())
-                        .containsExactly("this member has stepped aside: the disk is full");
-                assertThat(full.leads()).isFalse();
-                assertThat(watch.end())
-                        .isNotNull()
-                        .returns(Status.Code.UNAVAILABLE, Status::getCode);
-                assertThat(
-                                full.client()
-                                        .call(
-                                                KVGrpc.getRangeMethod(),
-                                                RangeRequest.getDefaultInstance()))
-                        .isEqualTo(
-                                new Answer.Refused<>(
-                                        Status.Code.UNAVAILABLE,
-                                        "there is no connection available"));
-            });
+            Eventually.assertEventually(
+                    Promised.FAILOVER.multipliedBy(ELECTION_SECONDS),
+                    () -> {
+                        assertThat(health(full)).isEqualTo(ServingStatus.NOT_SERVING);
+                        assertThat(full.status().orFail().getErrorsList())
+                                .containsExactly("this member has stepped aside: the disk is full");
+                        assertThat(full.leads()).isFalse();
+                        assertThat(watch.end())
+                                .isNotNull()
+                                .returns(Status.Code.UNAVAILABLE, Status::getCode);
+                        assertThat(
+                                        full.client()
+                                                .call(
+                                                        KVGrpc.getRangeMethod(),
+                                                        RangeRequest.getDefaultInstance()))
+                                .isEqualTo(
+                                        new Answer.Refused<>(
+                                                Status.Code.UNAVAILABLE,
+                                                "there is no connection available"));
+                    });
             for (int i = 0; i < 2; i++) {
                 putLarge(other, "large/" + i).orFail();
             }
@@ -131,6 +137,7 @@ class FullDiskTest {
 
             Files.delete(filler);
             Eventually.assertEventually(
+                    Promised.HEALTHY_AGAIN.multipliedBy(ELECTION_SECONDS),
                     () -> assertThat(health(full)).isEqualTo(ServingStatus.SERVING));
             assertThat(Keys.count(full, "large/")).isEqualTo(2);
         }

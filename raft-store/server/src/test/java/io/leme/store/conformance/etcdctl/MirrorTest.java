@@ -16,7 +16,6 @@ import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// `etcdctl make-mirror` moves what is there and follows what comes, from an etcd and to an etcd.
 @Tag("process")
 class MirrorTest {
-    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
     private static final int KEYS = 30;
 
@@ -90,7 +88,6 @@ class MirrorTest {
                                                         + entry.getKey().substring(prefix.length()),
                                         Map.Entry::getValue));
         Eventually.eventually(
-                BOUND,
                 "the mirror shows " + expected,
                 () -> under(destination, mirrored).equals(expected));
     }

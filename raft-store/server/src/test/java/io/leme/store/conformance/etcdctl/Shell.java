@@ -113,7 +113,6 @@ final class Shell implements AutoCloseable {
         if (words.stream().anyMatch(Roles::mentionedIn)) {
             values.putAll(
                     Eventually.poll(
-                            BOUND,
                             () -> "all members know one leader",
                             () -> Roles.in(finish(Roles.QUESTION, "").output())));
         }

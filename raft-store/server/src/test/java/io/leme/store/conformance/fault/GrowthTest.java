@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
@@ -51,7 +52,7 @@ class GrowthTest {
 
         long b = add(a, 1, true);
         Member second = start(1);
-        Eventually.eventually(BOUND, "the learner is promoted", () -> promote(a, b));
+        Eventually.eventually("the learner is promoted", () -> promote(a, b));
         write(second, 20);
         add(a, 2, false);
         Member third = startedAgainAlone(start(2));
@@ -101,7 +102,7 @@ class GrowthTest {
     /// As kubeadm does it when it upgrades: by its flags, the member is the first and only one.
     private Member startedAgainAlone(Member member) {
         member.terminate();
-        member.awaitEnd(BOUND);
+        member.awaitEnd(Promised.SHUTDOWN);
         var settings = places.member(2).settings();
         String itself = settings.name() + "=" + settings.advertisedPeerUrl();
         Member again =
@@ -118,7 +119,6 @@ class GrowthTest {
         String url = places.member(place).settings().advertisedPeerUrl();
         var request = MemberAddRequest.newBuilder().addPeerURLs(url).setIsLearner(learner);
         return Eventually.poll(
-                BOUND,
                 () -> "a member is added",
                 () -> {
                     var answer =
@@ -142,7 +142,6 @@ class GrowthTest {
     private static void remove(Member asked, long id) {
         var request = MemberRemoveRequest.newBuilder().setID(id).build();
         Eventually.eventually(
-                BOUND,
                 "a member is removed",
                 () -> {
                     var answer = asked.client().call(ClusterGrpc.getMemberRemoveMethod(), request);
@@ -177,7 +176,6 @@ class GrowthTest {
                             .setKey(ByteString.copyFromUtf8("k%05d".formatted(written.get())))
                             .build();
             Eventually.eventually(
-                    BOUND,
                     "a put is acknowledged",
                     () -> asked.client().call(KVGrpc.getPutMethod(), put) instanceof Answer.Given);
             written.incrementAndGet();

@@ -11,20 +11,18 @@ import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.MoveLeaderRequest;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
 /// Moves the leadership among members, and compares them at rest.
 final class Members {
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     private Members() {}
 
     /// Has the member that leads hand over to the next one, which must succeed. Returns that one.
     static Member moveLeader(Cluster cluster) {
-        return Eventually.poll(BOUND, () -> "the leader is asked", () -> askLeader(cluster));
+        return Eventually.poll(() -> "the leader is asked", () -> askLeader(cluster));
     }
 
     /// Empty if the member no longer leads when it is asked.
@@ -52,7 +50,6 @@ final class Members {
     /// and their history is the same on each.
     static void assertSame(List<Member> members) {
         Eventually.eventually(
-                BOUND,
                 "all members have applied the same entry",
                 () -> new HashSet<>(applied(members)).size() == 1);
         long revision = Puts.get(members.getFirst(), "any").getHeader().getRevision();
@@ -67,7 +64,6 @@ final class Members {
     private static String hashAt(long revision, Member member) {
         var request = HashKVRequest.newBuilder().setRevision(revision).build();
         return Eventually.poll(
-                BOUND,
                 () -> member.settings().name() + " has revision " + revision,
                 () -> {
                     var answer = member.client().call(MaintenanceGrpc.getHashKVMethod(), request);

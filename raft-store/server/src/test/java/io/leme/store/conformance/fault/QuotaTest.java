@@ -14,13 +14,11 @@ import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Space;
 import io.leme.wire.rpc.PutResponse;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("process")
 class QuotaTest {
-    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final long QUOTA = 64L << 20;
 
     @Test
@@ -28,9 +26,9 @@ class QuotaTest {
         var plan = ClusterPlan.of(Program.subject(), 1).withFlags("--quota-backend-bytes=" + QUOTA);
         try (Cluster cluster = Cluster.start(plan, "quota")) {
             Member member = cluster.member(0);
-            Eventually.eventually(BOUND, "the quota is used up", () -> isFull(putLarge(member)));
+            Eventually.eventually("the quota is used up", () -> isFull(putLarge(member)));
             Eventually.eventually(
-                    BOUND, "the alarm is raised", () -> alarms(member).getAlarmsCount() == 1);
+                    "the alarm is raised", () -> alarms(member).getAlarmsCount() == 1);
             assertThat(member.status().orFail().getErrorsList().toString()).contains("NOSPACE");
             assertThat(member.status().orFail().getDbSizeQuota()).isEqualTo(QUOTA);
 
@@ -49,22 +47,21 @@ class QuotaTest {
                         .withFlags("--quota-backend-bytes=" + QUOTA, "--auto-disarm");
         try (Cluster cluster = Cluster.start(plan, "auto-disarm")) {
             Member member = cluster.member(0);
-            Eventually.eventually(BOUND, "the quota is used up", () -> isFull(putLarge(member)));
+            Eventually.eventually("the quota is used up", () -> isFull(putLarge(member)));
             Eventually.eventually(
-                    BOUND, "the alarm is raised", () -> alarms(member).getAlarmsCount() == 1);
+                    "the alarm is raised", () -> alarms(member).getAlarmsCount() == 1);
 
             forgetAll(member);
 
-            Eventually.eventually(BOUND, "growth is taken again", () -> putLarge(member).isGiven());
+            Eventually.eventually("growth is taken again", () -> putLarge(member).isGiven());
             Eventually.eventually(
-                    BOUND, "the alarm has ended", () -> alarms(member).getAlarmsCount() == 0);
+                    "the alarm has ended", () -> alarms(member).getAlarmsCount() == 0);
         }
     }
 
     private static void makeSpace(Member member) {
         forgetAll(member);
         Eventually.eventually(
-                BOUND,
                 "the space is given back",
                 () -> {
                     Space.defragment(member).orFail();

@@ -41,7 +41,7 @@ final class Writers implements AutoCloseable {
     /// Waits until so many more puts are acknowledged.
     void awaitWrites(long more) {
         long goal = acknowledged.get() + more;
-        Eventually.eventually(BOUND, more + " more writes", () -> acknowledged.get() >= goal);
+        Eventually.eventually(more + " more writes", () -> acknowledged.get() >= goal);
     }
 
     @Override

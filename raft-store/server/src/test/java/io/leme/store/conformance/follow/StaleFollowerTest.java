@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Metadata;
+import io.leme.fixtures.Promised;
 import io.leme.store.command.Fence;
 import io.leme.store.conformance.process.Transport;
 import io.leme.store.conformance.process.WireClient;
@@ -167,7 +168,7 @@ class StaleFollowerTest extends TwoSites {
     }
 
     private static void awaitNoLeader(WireStream<?, ?> stream) {
-        eventually(() -> stream.end() != null);
+        eventually(Promised.STALE_FOLLOWER, () -> stream.end() != null);
         assertThat(stream.end().getDescription()).isEqualTo("etcdserver: no leader");
     }
 }

@@ -5,6 +5,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.fixtures.Promised;
 import io.leme.store.conformance.process.Tool;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus.Phase;
@@ -122,7 +123,9 @@ class SwitchoverTest extends TwoSites {
                             () -> command.promote(0, () -> rival.promote(0).contains("Promoted")))
                     .hasMessageContaining("another follower");
 
-            eventually(() -> follower.status().getProblem().contains("another follower"));
+            eventually(
+                    Promised.FOREIGN_FENCE,
+                    () -> follower.status().getProblem().contains("another follower"));
             follower.abort();
             assertThat(source.alarms())
                     .extracting(AlarmMember::getMemberID)

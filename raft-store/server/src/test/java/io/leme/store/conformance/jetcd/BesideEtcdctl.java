@@ -74,10 +74,9 @@ abstract class BesideEtcdctl {
             var other = CompletableFuture.supplyAsync(this::workOfEtcdctl);
             long leaseOfJetcd = workOfJetcd();
             endLeases(leaseOfJetcd, join(other));
-            Eventually.eventually(BOUND, EVENTS + " events", () -> seen.size() >= EVENTS);
+            Eventually.eventually(EVENTS + " events", () -> seen.size() >= EVENTS);
             String expected = seen.stream().map(BesideEtcdctl::asPrinted).collect(joining());
             Eventually.poll(
-                    BOUND,
                     () -> expected + "is printed, and not " + text(printed),
                     () -> Optional.of(printed).filter(file -> text(file).equals(expected)));
         } finally {

@@ -18,7 +18,6 @@ import io.leme.wire.rpc.MaintenanceGrpc;
 import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JetcdMaintenanceTest {
     private static final int DIGEST = 32;
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     private Cluster cluster;
     private Client client;
@@ -81,7 +79,6 @@ class JetcdMaintenanceTest {
     @Test
     void theLeaderHandsOverWhenAskedAndNobodyElseCan() {
         Eventually.eventually(
-                BOUND,
                 "a follower refuses",
                 () -> {
                     Member leader = cluster.awaitLeader();
@@ -94,7 +91,6 @@ class JetcdMaintenanceTest {
                     return refused;
                 });
         Eventually.eventually(
-                BOUND,
                 "the leader is asked",
                 () -> {
                     Member leader = cluster.awaitLeader();
@@ -104,7 +100,6 @@ class JetcdMaintenanceTest {
                         return false;
                     }
                     Eventually.eventually(
-                            BOUND,
                             "the other leads, or a further election has followed",
                             () -> next.leads() || term(next) > term + 1);
                     return true;
@@ -152,7 +147,6 @@ class JetcdMaintenanceTest {
 
         assertThat(join(maintenance.listAlarms()).getAlarms()).isEmpty();
         Eventually.eventually(
-                BOUND,
                 "all members know that it ended",
                 () ->
                         cluster.members().stream()
@@ -164,7 +158,6 @@ class JetcdMaintenanceTest {
     void aMemberTellsItsStatus() {
         var status =
                 Eventually.poll(
-                        BOUND,
                         () -> "the leader names itself",
                         () ->
                                 Endpoints.of(cluster).stream()
@@ -184,7 +177,7 @@ class JetcdMaintenanceTest {
     @Test
     void membersHashAlike() {
         put("hash", "v");
-        Eventually.eventually(BOUND, "all hash alike", () -> hashes().size() == 1);
+        Eventually.eventually("all hash alike", () -> hashes().size() == 1);
         join(maintenance.defragmentMember(target(Endpoints.of(cluster).getFirst())));
     }
 
@@ -193,7 +186,6 @@ class JetcdMaintenanceTest {
         put("history", "1");
         put("history", "2");
         Eventually.eventually(
-                BOUND,
                 "it is compacted",
                 () ->
                         join(maintenance.hashKV(target(Endpoints.of(cluster).getFirst()), 0))

@@ -10,6 +10,7 @@ import io.etcd.jetcd.options.LeaseOption;
 import io.etcd.jetcd.options.PutOption;
 import io.grpc.stub.StreamObserver;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.store.conformance.process.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /// Leases: grant, renew, look at, revoke, expire.
 abstract class WithLeases {
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     /// Renewals come three times in this time, and may be late for two thirds of it.
     private static final long RENEWED_SECONDS = 6;
@@ -61,11 +61,18 @@ abstract class WithLeases {
     @Test
     void aLeaseThatNobodyRenewsExpiresAndALongerOneDoesNot() {
         put("lasts", join(leases.grant(600)).getID());
-        put("expires", join(leases.grant(2)).getID());
+        var granted = join(leases.grant(2));
+        put("expires", granted.getID());
 
-        Eventually.eventually(BOUND, "the key is gone", () -> count("expires") == 0);
+        Eventually.eventually(
+                expiry(granted.getTTL()), "the key is gone", () -> count("expires") == 0);
 
         assertThat(count("lasts")).isEqualTo(1);
+    }
+
+    /// Allows for one election, after which a lease has its whole time again.
+    private static Duration expiry(long ttlSeconds) {
+        return Promised.seconds(2 * ttlSeconds);
     }
 
     /// It outlives one that was granted after it for as long.
@@ -77,12 +84,14 @@ abstract class WithLeases {
         var failure = new CompletableFuture<Throwable>();
         try (var renewing = leases.keepAlive(granted.getID(), observer(renewals, failure))) {
             put("not renewed", join(leases.grant(RENEWED_SECONDS)).getID());
-            Eventually.eventually(BOUND, "the other is gone", () -> count("not renewed") == 0);
+            Eventually.eventually(
+                    expiry(RENEWED_SECONDS), "the other is gone", () -> count("not renewed") == 0);
             assertThat(renewals).hasPositiveValue();
             assertThat(failure).isNotDone();
             assertThat(count("renewed")).isEqualTo(1);
         }
-        Eventually.eventually(BOUND, "the key is gone", () -> count("renewed") == 0);
+        Eventually.eventually(
+                expiry(RENEWED_SECONDS), "the key is gone", () -> count("renewed") == 0);
     }
 
     private static StreamObserver<LeaseKeepAliveResponse> observer(

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /// Locks and elections, between two clients at two members.
 abstract class WithLocks {
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     private final Cluster cluster;
     private final Client one;
@@ -43,7 +42,7 @@ abstract class WithLocks {
     void theSecondToLockWaitsForTheFirstToUnlock() {
         var first = join(one.getLockClient().lock(Endpoints.bytes("lock"), lease(one)));
         var second = other.getLockClient().lock(Endpoints.bytes("lock"), lease(other));
-        Eventually.eventually(BOUND, "two wait in line", () -> count("lock/") == 2);
+        Eventually.eventually("two wait in line", () -> count("lock/") == 2);
         assertThat(second).isNotDone();
 
         join(one.getLockClient().unlock(first.getKey()));
@@ -56,7 +55,7 @@ abstract class WithLocks {
         long lease = lease(one);
         join(one.getLockClient().lock(Endpoints.bytes("leased"), lease));
         var second = other.getLockClient().lock(Endpoints.bytes("leased"), lease(other));
-        Eventually.eventually(BOUND, "two wait in line", () -> count("leased/") == 2);
+        Eventually.eventually("two wait in line", () -> count("leased/") == 2);
 
         join(one.getLeaseClient().revoke(lease));
 
@@ -78,7 +77,7 @@ abstract class WithLocks {
                         .call(LockGrpc.getLockMethod(), impatient, Duration.ofSeconds(1));
 
         assertThat(answer.isGiven()).isFalse();
-        Eventually.eventually(BOUND, "one is left", () -> count("given/") == 1);
+        Eventually.eventually("one is left", () -> count("given/") == 1);
     }
 
     @Test
@@ -89,17 +88,17 @@ abstract class WithLocks {
         other.getElectionClient().observe(name, new Recorder(seen));
 
         var leader = join(election.campaign(name, lease(one), Endpoints.bytes("a1"))).getLeader();
-        Eventually.eventually(BOUND, "a1 is seen", () -> seen.equals(List.of("a1")));
+        Eventually.eventually("a1 is seen", () -> seen.equals(List.of("a1")));
         join(election.proclaim(leader, Endpoints.bytes("a2")));
-        Eventually.eventually(BOUND, "a2 is seen", () -> seen.equals(List.of("a1", "a2")));
+        Eventually.eventually("a2 is seen", () -> seen.equals(List.of("a1", "a2")));
 
         var next = other.getElectionClient().campaign(name, lease(other), Endpoints.bytes("b"));
-        Eventually.eventually(BOUND, "two campaign", () -> count("election/") == 2);
+        Eventually.eventually("two campaign", () -> count("election/") == 2);
         assertThat(next).isNotDone();
         join(election.resign(leader));
         join(next);
 
-        Eventually.eventually(BOUND, "b is seen", () -> seen.equals(List.of("a1", "a2", "b")));
+        Eventually.eventually("b is seen", () -> seen.equals(List.of("a1", "a2", "b")));
         assertThat(join(election.leader(name)).getKv().getValue().toString()).isEqualTo("b");
     }
 

@@ -8,7 +8,6 @@ import io.etcd.jetcd.cluster.Member;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /// Members: list, add, promote, update and remove one that never starts, where nobody listens.
 abstract class WithMembers {
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     private final io.etcd.jetcd.Cluster members;
     private final Client client;
@@ -53,7 +51,6 @@ abstract class WithMembers {
 
         join(members.removeMember(id));
         Eventually.eventually(
-                BOUND,
                 "the learner is gone",
                 () -> join(members.listMember()).getMembers().size() == endpoints.size());
         assertThatThrownBy(() -> join(members.removeMember(id)))
@@ -63,7 +60,6 @@ abstract class WithMembers {
     /// A cluster in which a member was away a moment ago takes none for a while.
     private long add(List<URI> peerUrls) {
         return Eventually.poll(
-                BOUND,
                 () -> "a learner is added",
                 () -> {
                     try {
@@ -79,7 +75,6 @@ abstract class WithMembers {
     /// change.
     private Member awaitLearner(long id, List<URI> peerUrls) {
         return Eventually.poll(
-                BOUND,
                 () -> "the learner is listed with " + peerUrls,
                 () ->
                         join(members.listMember()).getMembers().stream()

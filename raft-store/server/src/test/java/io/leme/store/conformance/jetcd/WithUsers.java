@@ -11,7 +11,6 @@ import io.etcd.jetcd.options.GetOption;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -111,8 +110,7 @@ abstract class WithUsers {
     /// The other tests show no token.
     private static void awaitOpen(URI endpoint) {
         try (Client open = Client.builder().endpoints(endpoint).build()) {
-            Eventually.eventually(
-                    Duration.ofMinutes(2), endpoint + " is open to all", () -> answers(open));
+            Eventually.eventually(endpoint + " is open to all", () -> answers(open));
         }
     }
 

@@ -12,7 +12,6 @@ import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.Member;
 import java.nio.channels.ClosedChannelException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /// Watches, over restarts of members too.
 abstract class WithWatches {
-    private static final Duration BOUND = Duration.ofMinutes(2);
 
     private final Cluster cluster;
     private final Client client;
@@ -49,7 +47,7 @@ abstract class WithWatches {
                 WatchOption.builder().isPrefix(true).withRevision(first).withPrevKV(true).build();
         var events = new CopyOnWriteArrayList<WatchEvent>();
         try (Watch.Watcher watcher = watch("p/", option, events)) {
-            Eventually.eventually(BOUND, "three events", () -> events.size() == 3);
+            Eventually.eventually("three events", () -> events.size() == 3);
         }
 
         assertThat(events)
@@ -69,7 +67,7 @@ abstract class WithWatches {
         try (var watchesDeletes = watch("f", noPuts, deletes);
                 var watchesPuts = watch("f", noDeletes, puts)) {
             Eventually.eventually(
-                    BOUND, "the filtered events", () -> deletes.size() == 1 && puts.size() == 2);
+                    "the filtered events", () -> deletes.size() == 1 && puts.size() == 2);
         }
 
         assertThat(deletes.getFirst().getEventType()).isEqualTo(WatchEvent.EventType.DELETE);
@@ -90,7 +88,6 @@ abstract class WithWatches {
                                     }
                                 })) {
             Eventually.eventually(
-                    BOUND,
                     "progress is told",
                     () -> {
                         // Nothing is answered until the watcher is there.
@@ -133,7 +130,6 @@ abstract class WithWatches {
                 }
             }
             Eventually.eventually(
-                    BOUND,
                     "the last event",
                     () ->
                             !events.isEmpty()
@@ -180,7 +176,6 @@ abstract class WithWatches {
     /// A put whose outcome is unknown is tried again, which a watcher may see as two events.
     private void putUntilItWorks(String key, String value) {
         Eventually.eventually(
-                BOUND,
                 "put " + value,
                 () -> {
                     try {

@@ -153,9 +153,7 @@ class BadStartTest {
             Files.delete(LogFiles.newestSegment(member).resolveSibling("raft-meta"));
 
             Eventually.eventually(
-                    REFUSED,
-                    "the repair",
-                    () -> String.join("", member.log()).contains("repaired the log"));
+                    "the repair", () -> String.join("", member.log()).contains("repaired the log"));
             member.awaitReady();
             assertThat(Keys.count(member, "key-")).isEqualTo(PUTS);
         }
@@ -184,7 +182,6 @@ class BadStartTest {
                             .setValue(ByteString.copyFromUtf8("value of key " + i))
                             .build();
             Eventually.eventually(
-                    REFUSED,
                     "a put is acknowledged",
                     () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Keys;
@@ -39,7 +40,7 @@ class ShutdownTest {
             cluster.members().forEach(ShutdownTest::openWatch);
             for (Member member : cluster.members()) {
                 member.terminate();
-                assertThat(member.awaitEnd(BOUND)).isEqualTo(STOPPED);
+                assertThat(member.awaitEnd(Promised.SHUTDOWN)).isEqualTo(STOPPED);
                 LogLines.assertNoTrace(member);
             }
             cluster.startAll();
@@ -61,7 +62,6 @@ class ShutdownTest {
     private static void put(Member member, String key) {
         var request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
         Eventually.eventually(
-                BOUND,
                 "a put is acknowledged",
                 () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Promised;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
@@ -14,7 +15,6 @@ import io.leme.store.conformance.process.Program;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 /// expected, and the log as JSON.
 @Tag("process")
 class SlowRequestTest {
-    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
 
     private final ObjectMapper json = new ObjectMapper();
@@ -44,7 +43,7 @@ class SlowRequestTest {
                     .containsExactly("checked", "confirmed", "queued", "read", "answered");
 
             member.terminate();
-            member.awaitEnd(BOUND);
+            member.awaitEnd(Promised.SHUTDOWN);
             assertThat(member.log()).allSatisfy(line -> json.readTree(line));
         }
     }
@@ -52,7 +51,6 @@ class SlowRequestTest {
     /// One line a second stands for all calls, so it may take some until one is told of.
     private List<String> steps(Member member, String method, Runnable call) {
         return Eventually.poll(
-                BOUND,
                 () -> "a line about " + method,
                 () -> {
                     call.run();

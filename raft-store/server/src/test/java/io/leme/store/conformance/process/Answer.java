@@ -2,7 +2,6 @@ package io.leme.store.conformance.process;
 
 import io.grpc.Status;
 import io.leme.fixtures.Eventually;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -38,7 +37,6 @@ public sealed interface Answer<A> {
     static <A> Answer<A> settled(Supplier<Answer<A>> call) {
         var last = new AtomicReference<Answer<A>>();
         return Eventually.poll(
-                Duration.ofMinutes(2),
                 () -> "another answer than " + last,
                 () -> {
                     last.set(call.get());

@@ -1,12 +1,12 @@
 package io.leme.store.conformance.process;
 
+import io.leme.fixtures.BufferLeaks;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 /// Members on loopback that know each other. Closing ends every process and removes the data; the
 /// logs stay under `target/conformance`.
 public final class Cluster implements AutoCloseable {
-    private static final Duration ELECTION = Duration.ofMinutes(2);
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
     private final Program program;
@@ -122,7 +121,6 @@ public final class Cluster implements AutoCloseable {
     /// The member among some that leads, once one does.
     public Member awaitLeaderAmong(List<Member> some) {
         return Eventually.poll(
-                ELECTION,
                 () -> "a leader",
                 () -> some.stream().filter(m -> m.running() && m.leads()).findFirst());
     }
@@ -177,5 +175,10 @@ public final class Cluster implements AutoCloseable {
     public void close() {
         members.forEach(Member::close);
         remove(directory);
+        assertNoLeaks();
+    }
+
+    void assertNoLeaks() {
+        members.forEach(member -> BufferLeaks.assertNoneIn(String.join("\n", member.log())));
     }
 }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// One member: a process that may be running, its directory and its log. The process changes with
@@ -141,16 +140,10 @@ public final class Member implements AutoCloseable {
         if (running == null) {
             throw new IllegalStateException(settings.name() + " was never started");
         }
-        try {
-            if (!running.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError(
-                        settings.name() + " still runs after " + bound + ":\n" + logTail());
-            }
-            return running.exitValue();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(interrupted);
-        }
+        return Eventually.poll(
+                bound,
+                () -> settings.name() + " ends:\n" + logTail(),
+                () -> running.isAlive() ? Optional.empty() : Optional.of(running.exitValue()));
     }
 
     /// Whether there is a process, frozen or not.

@@ -20,6 +20,7 @@ public final class SharedCluster {
         Cluster cluster = STARTED.computeIfAbsent(program, SharedCluster::start);
         cluster.members().stream().filter(Member::running).forEach(Member::resume);
         cluster.startAll();
+        cluster.assertNoLeaks();
         var all = DeleteRangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
         cluster.member(0).client().settle(KVGrpc.getDeleteRangeMethod(), all).orFail();
         return cluster;

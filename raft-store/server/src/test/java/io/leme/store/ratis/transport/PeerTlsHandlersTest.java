@@ -8,6 +8,7 @@ import io.leme.common.x509.ChainTrustManager;
 import io.leme.common.x509.ChainVerifier;
 import io.leme.common.x509.HandshakeTrustManager;
 import io.leme.fixtures.FreePorts;
+import io.leme.fixtures.Promised;
 import io.leme.store.TestCertificates;
 import io.leme.store.TestCertificates.Identity;
 import io.leme.store.base.ManualTicker;
@@ -130,7 +131,7 @@ class PeerTlsHandlersTest {
         authority.issue("peer");
         authority.revoke(new Identity(former, own.key()));
 
-        eventually(() -> !old.isUsable());
+        eventually(Promised.CONNECTION_CHECK, () -> !old.isUsable());
         var later = new Inbox();
         link.open("/a/b", later);
         assertThat(later.next()).hasSize(1);

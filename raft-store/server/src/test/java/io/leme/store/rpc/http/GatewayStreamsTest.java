@@ -14,7 +14,6 @@ import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -205,7 +204,6 @@ class GatewayStreamsTest {
 
     private void awaitNoWatcher() {
         Eventually.eventually(
-                Duration.ofMinutes(1),
                 "no watcher is left",
                 () -> call("/metrics", "").contains("etcd_debugging_mvcc_watcher_total 0.0"));
     }
