@@ -47,6 +47,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache: false
       - uses: mamba-org/setup-micromamba@v2
       # Tests mount disk images and create network namespaces, so they run as root.
       - run: |
