@@ -15,7 +15,7 @@ record CheckCommand(Checkout checkout) {
     private static final String CONSOLE = "api-gateway/console";
     private static final String TABLES = "api-gateway/machinery/src/build/tables";
     private static final String SCRIPTS =
-            "leme mvnw .ci config/release/kubebuilder config/image/bin"
+            "leme mvnw .ci config/release/kubebuilder config/image/bin client/check-api.sh"
                     + " client/shaded/src/it/check.sh api-gateway/launcher/src/test/sh"
                     + " bench/src/main/resources/io/leme/bench/rig/scripts";
 
