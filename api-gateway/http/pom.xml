@@ -34,6 +34,13 @@
       <groupId>com.linecorp.armeria</groupId>
       <artifactId>armeria</artifactId>
     </dependency>
+    <!-- Armeria's annotations refer to it, and javac warns if it is missing. -->
+    <dependency>
+      <groupId>com.google.code.findbugs</groupId>
+      <artifactId>jsr305</artifactId>
+      <version>3.0.2</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
