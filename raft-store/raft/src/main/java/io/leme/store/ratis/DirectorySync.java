@@ -20,8 +20,8 @@ import org.apache.ratis.util.UncheckedAutoCloseable;
 import org.apache.ratis.util.function.CheckedRunnable;
 
 /// Syncs the directory of the log after Ratis has created, renamed or deleted a file in it, and
-/// before anything is answered that relies on the file. Ratis 3.3.0 syncs the contents of files
-/// only, so that a power cut can take a vote or a whole segment away. A failure stops the member.
+/// before anything is answered that relies on the file. Ratis syncs the contents of files only, so
+/// that a power cut can take a vote or a whole segment away. A failure stops the member.
 ///
 /// Tests: `SyncOrderTest`, `VoteDurabilityTest`.
 ///

@@ -3,8 +3,8 @@ package io.leme.store.ratis;
 import io.leme.store.consensus.FatalErrorHandler;
 import java.util.concurrent.CompletableFuture;
 
-/// Halts this member when Ratis has failed: after an error Ratis 3.3.0 closes the log or the
-/// server, and the process stays alive without serving anything.
+/// Halts this member when Ratis has failed: after an error Ratis closes the log or the server, and
+/// the process stays alive without serving anything.
 ///
 /// Test: `SupervisorTest`.
 final class Supervisor extends ThreadGroup {

@@ -1,5 +1,5 @@
-/// The replicated log on Apache Ratis 3.3.0. Only this package and those below it import Ratis, and
-/// no type of Ratis leaves them.
+/// The replicated log on Apache Ratis. Only this package and those below it import Ratis, and no
+/// type of Ratis leaves them.
 ///
 /// [RatisNode] is one running member, [NodeAssembly] creates and connects its parts. Ratis calls
 /// [StateMachineBridge] on its apply thread, and ends the member through [Supervisor] when it

@@ -16,9 +16,9 @@ import org.apache.ratis.server.protocol.TermIndex;
 /// Replaces the state by the leader's when the log of the leader no longer reaches back to it.
 ///
 /// Ratis calls this an installation of a snapshot. A leader whose connection was lost knows nothing
-/// of this member any more, and may ask for an installation that is not needed: Ratis 3.3.0 would
-/// stop this member's log because of it, so it is refused, and the leader learns how much is on
-/// disk here.
+/// of this member any more, and may ask for an installation that is not needed: Ratis would stop
+/// this member's log because of it, so it is refused, and the leader learns how much is on disk
+/// here.
 ///
 /// Tests: `CheckpointTest`, `ReturningMemberTest`.
 ///
@@ -71,8 +71,8 @@ public final class CheckpointInstallation {
     }
 
     /// Removes an entry that conflicts with the leader's first one, and all after it, as an append
-    /// would. Ratis 3.3.0 keeps a segment that ends after the snapshot, with entries that were
-    /// never committed, and appends nothing to it.
+    /// would. Ratis keeps a segment that ends after the snapshot, with entries that were never
+    /// committed, and appends nothing to it.
     private CompletableFuture<?> truncateConflict(TermIndex firstInLog) {
         TermIndex own = division.getRaftLog().getTermIndex(firstInLog.getIndex());
         return own == null || own.equals(firstInLog)

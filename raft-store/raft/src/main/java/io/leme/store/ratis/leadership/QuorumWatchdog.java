@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /// Ends the leadership of a member that has lost its quorum.
 ///
 /// A leader without replies from a quorum for an election timeout steps down (etcd: CheckQuorum),
-/// or for two if it lacked processors ([LostQuorumDetector]). Ratis 3.3.0 checks only when nothing
-/// else happens, so a leader that is cut off would stay leader for as long as writes arrive. A new
+/// or for two if it lacked processors ([LostQuorumDetector]). Ratis checks only when nothing else
+/// happens, so a leader that is cut off would stay leader for as long as writes arrive. A new
 /// leader has longer to hear its first quorum, because its connections are still being made, and a
 /// leader whose voters have changed has twice the time, because a new voter may not have been asked
 /// yet.

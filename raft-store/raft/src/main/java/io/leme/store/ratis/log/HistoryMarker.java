@@ -13,9 +13,8 @@ import java.nio.file.Path;
 ///
 /// Raft is safe because a quorum that elects shares a member with each quorum that has committed,
 /// and that member votes only for a log that has what its own has. A member with a wiped disk
-/// breaks this. Ratis 3.3.0 therefore discards votes of empty logs, which also discards those of
-/// new members, and counts a wiped one again as soon as it has a single entry. Here the voter
-/// decides:
+/// breaks this. Ratis therefore discards votes of empty logs, which also discards those of new
+/// members, and counts a wiped one again as soon as it has a single entry. Here the voter decides:
 ///
 /// 1. The marker is on disk before Ratis creates the log, so no message is answered without it.
 /// 2. `UNKNOWN`: every member publishes itself through the log at its start, and does not while it

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /// Checks a log, and repairs its end, before Ratis opens it.
 ///
 /// - A power loss during a write leaves a torn record, perhaps with others behind it. None of them
-///   was acknowledged, so they are cut off (etcd: `wal.Repair`). Ratis 3.3.0 would refuse to start:
-///   it fills files with zeros in advance, and takes a torn record before zeros for corruption.
+///   was acknowledged, so they are cut off (etcd: `wal.Repair`). Ratis would refuse to start: it
+///   fills files with zeros in advance, and takes a torn record before zeros for corruption.
 /// - Other damaged records may have been acknowledged, and so may all that [AppliedMarker] knows to
 ///   have been on disk, however they look. Such a log needs a [LogRepair].
 /// - A log that ends before the state, or has another term at the state's last entry, is deleted:

@@ -16,8 +16,8 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 
 /// Ratis' two small files beside the segments, each with a checksum and a second copy.
 ///
-/// Ratis 3.3.0 writes them without a checksum, so a flipped bit could make a member vote twice or
-/// count other voters. No other member knows this one's vote, so the repair needs a local copy.
+/// Ratis writes them without a checksum, so a flipped bit could make a member vote twice or count
+/// other voters. No other member knows this one's vote, so the repair needs a local copy.
 ///
 /// The checksum comes first, where a cut cannot remove it, and in a form that Ratis and earlier
 /// releases skip. A file without one is accepted if it looks as Ratis writes it.

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/// The result of reading a segment file of Ratis 3.3.
+/// The result of reading a segment file of Ratis.
 ///
 /// The file is the eight bytes `RaftLog1`, then [LogRecord]s, then zeros up to the space that was
 /// allocated in advance.

@@ -33,8 +33,8 @@ public final class TruncationMarker {
         Directories.sync(directory);
     }
 
-    /// Removes the marker after a truncation that has succeeded. Ratis 3.3.0 passes over its
-    /// failure and reports it as done, so the files have to tell.
+    /// Removes the marker after a truncation that has succeeded. Ratis passes over its failure and
+    /// reports it as done, so the files have to tell.
     ///
     /// @param index the first entry that had to be removed
     /// @throws IOException when such an entry may be left; the next start repairs the log then

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// The entry that a candidate's log must not be behind, to get the vote of a member that is not a
 /// *full voter*, that is, a voter in both halves of its last configuration.
 ///
-/// Ratis 3.3.0 lets no member stand that is leaving, nor a learner before its promotion is
-/// complete. If such a member had the longest log and refused its vote for that reason, a quorum
-/// that needs it could elect nobody. So it defends only what the other voters may not defend.
-/// Voters change one at a time, and therefore:
+/// Ratis lets no member stand that is leaving, nor a learner before its promotion is complete. If
+/// such a member had the longest log and refused its vote for that reason, a quorum that needs it
+/// could elect nobody. So it defends only what the other voters may not defend. Voters change one
+/// at a time, and therefore:
 ///
 /// - A quorum with a member that joins still shares another member with every quorum that has
 ///   committed. It defends what it knows to be committed.

@@ -7,8 +7,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /// Keeps a late notification of a snapshot from replacing a newer configuration.
 ///
-/// Ratis 3.3.0 puts the configuration of every notification in force and saves it, also if it has
-/// refused the sender as a deposed leader.
+/// Ratis puts the configuration of every notification in force and saves it, also if it has refused
+/// the sender as a deposed leader.
 ///
 /// Test: `ChangingVotersTest`.
 final class LateNotification {

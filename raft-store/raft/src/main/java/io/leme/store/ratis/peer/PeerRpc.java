@@ -67,9 +67,9 @@ public final class PeerRpc implements RaftServerRpc {
         }
     }
 
-    /// A leader of Ratis 3.3.0 orders a candidate that has no vote in its configuration to shut
-    /// down, which would look like a failure of its log. The order is removed: the member asks the
-    /// leader itself whether it was removed from the cluster, and then stops in order.
+    /// A leader of Ratis orders a candidate that has no vote in its configuration to shut down,
+    /// which would look like a failure of its log. The order is removed: the member asks the leader
+    /// itself whether it was removed from the cluster, and then stops in order.
     ///
     /// Tests: `PeerRpcTest`, `GrowthTest`.
     @Override

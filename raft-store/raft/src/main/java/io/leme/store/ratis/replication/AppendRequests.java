@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes the messages for one follower, and numbers them.
 ///
-/// Ratis 3.3.0 adds entries to a message for half of the time until the next heartbeat, so that a
+/// Ratis adds entries to a message for half of the time until the next heartbeat, so that a
 /// follower that replies slower than heartbeats are sent would get them one by one. Here a message
 /// takes one entry of any size, and more up to a fixed size.
 ///

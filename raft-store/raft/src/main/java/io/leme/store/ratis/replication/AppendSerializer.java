@@ -17,9 +17,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /// Lets only one message with entries at a time into Ratis, and no vote meanwhile. Heartbeats pass.
 ///
-/// Ratis 3.3.0 expects all entries on one stream, one message after the other. But a leader that
-/// has lost its stream opens another one and sends again, while the follower may still be working
-/// on the first:
+/// Ratis expects all entries on one stream, one message after the other. But a leader that has lost
+/// its stream opens another one and sends again, while the follower may still be working on the
+/// first:
 ///
 /// - The log doesn't wait for its turn then but throws, and the follower's election timer stops for
 ///   ever (`ElectionTimer`).

@@ -4,7 +4,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.groupcommit.BatchDelay;
 
-/// Lets one follower know which entries are committed. With Ratis 3.3.0 it learns that by the next
+/// Lets one follower know which entries are committed. With plain Ratis it learns that by the next
 /// heartbeat, whose reply makes it as expensive as an entry.
 ///
 /// A *commit notice* says "entry 7 of term 2 is committed". That stays true, whoever sends it and

@@ -14,7 +14,7 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/// Passes the messages of leaders to Ratis, and corrects four things that a follower of Ratis 3.3.0
+/// Passes the messages of leaders to Ratis, and corrects four things that a follower of Ratis
 /// concludes from them.
 ///
 /// - Without a previous entry it commits one entry more than the message has. After a heartbeat it

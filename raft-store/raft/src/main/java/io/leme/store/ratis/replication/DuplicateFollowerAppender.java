@@ -19,9 +19,9 @@ import org.apache.ratis.util.LifeCycle;
 ///
 /// A new leader starts an appender for every voter and then one for every learner, in both halves
 /// of a joint configuration. A member that is promoted or demoted is a learner in one and a voter
-/// in the other. Ratis 3.3.0 counts the replies that the second appender gets, and fails on the
-/// equal ids after it has declared itself leader. And it never stops the appender of a member that
-/// is only in the old half, although its first entry ends that half.
+/// in the other. Ratis counts the replies that the second appender gets, and fails on the equal ids
+/// after it has declared itself leader. And it never stops the appender of a member that is only in
+/// the old half, although its first entry ends that half.
 ///
 /// Tests: `PromotionTest`, `LeavingTest`.
 public final class DuplicateFollowerAppender extends LogAppenderBase {

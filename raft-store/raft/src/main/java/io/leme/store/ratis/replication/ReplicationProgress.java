@@ -5,7 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Counts the failed attempts to replicate to a follower that answers, and chooses the [Remedy]
-/// without knowing the cause. Ratis 3.3.0 would repeat the same attempt for ever.
+/// without knowing the cause. Ratis would repeat the same attempt for ever.
 ///
 /// It counts attempts and not time, so that a follower that is slow, or whose disk hangs, gets no
 /// copy of the state. The number of attempts between two copies doubles.

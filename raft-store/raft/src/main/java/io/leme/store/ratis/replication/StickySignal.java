@@ -9,9 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A signal that is remembered if no thread is waiting: the next wait then ends at once.
 ///
-/// In Ratis 3.3.0 such a signal is lost. The thread that applies entries would miss a commit that
-/// comes between its check of the commit index and its wait, and sleep for 100 ms while all callers
-/// wait.
+/// In Ratis such a signal is lost. The thread that applies entries would miss a commit that comes
+/// between its check of the commit index and its wait, and sleep for 100 ms while all callers wait.
 ///
 /// Test: `StickySignalTest`.
 ///

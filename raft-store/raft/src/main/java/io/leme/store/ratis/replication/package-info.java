@@ -5,8 +5,8 @@
 /// Both run on the thread that has appended an entry or read a message, and hand work that may
 /// block to another thread.
 ///
-/// Some classes here close a gap of Ratis 3.3.0. Each says what would go wrong without it, and
-/// which test shows that.
+/// Some classes here close a gap of Ratis. Each says what would go wrong without it, and which test
+/// shows that.
 @NullMarked
 package io.leme.store.ratis.replication;
 

@@ -5,9 +5,9 @@ import org.apache.ratis.util.AwaitToRun;
 
 /// Stops the thread that evicts old entries from the log's cache.
 ///
-/// Ratis 3.3.0 waits for the end of that thread while it holds the log's lock. The thread wants the
-/// same lock when it has just been woken, as by the first entry of a new term: a deadlock, in which
-/// the member never closes.
+/// Ratis waits for the end of that thread while it holds the log's lock. The thread wants the same
+/// lock when it has just been woken, as by the first entry of a new term: a deadlock, in which the
+/// member never closes.
 ///
 /// Test: `ReplicationTest`.
 public final class CacheEviction {

@@ -10,9 +10,9 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
-/// Turns off what Ratis 3.3.0 records for its own clients with every entry, on every member: the
-/// replies for repeated calls, each client's last write, and the commit indexes of all members. The
-/// store repeats no call, and has its own read index.
+/// Turns off what Ratis records for its own clients with every entry, on every member: the replies
+/// for repeated calls, each client's last write, and the commit indexes of all members. The store
+/// repeats no call, and has its own read index.
 public final class ClientCaches {
     private ClientCaches() {}
 

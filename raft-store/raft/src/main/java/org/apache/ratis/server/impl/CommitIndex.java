@@ -5,7 +5,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 
 /// Moves the commit index of this member.
 ///
-/// Ratis 3.3.0 does so on a thread of its own, which is woken for every entry and every reply of a
+/// Ratis does so on a thread of its own, which is woken for every entry and every reply of a
 /// follower, and on a follower when the leader's next heartbeat comes. Here the thread that learns
 /// of the commit moves the index.
 ///

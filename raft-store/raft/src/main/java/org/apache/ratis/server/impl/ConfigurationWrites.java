@@ -9,9 +9,9 @@ import org.apache.ratis.util.MemoizedCheckedSupplier;
 
 /// Lets one thread at a time save the configuration.
 ///
-/// Ratis 3.3.0 saves it when it applies its entry and when a snapshot is offered, without a lock
-/// and through the same temporary file. A member that returns after a long absence does both at
-/// once, so one thread can rename the file that the other has just emptied.
+/// Ratis saves it when it applies its entry and when a snapshot is offered, without a lock and
+/// through the same temporary file. A member that returns after a long absence does both at once,
+/// so one thread can rename the file that the other has just emptied.
 ///
 /// Test: `ConfigurationWritesTest`.
 public final class ConfigurationWrites {

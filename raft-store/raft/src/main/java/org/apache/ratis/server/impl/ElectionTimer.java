@@ -19,7 +19,7 @@ import org.apache.ratis.server.DivisionProperties;
 /// followers then stand one after the other, so that they don't split the vote. A leader that lives
 /// connects again in time, or keeps its place because the other members refuse the pre-vote.
 ///
-/// The timer of Ratis 3.3.0 is replaced, because it
+/// The timer of Ratis is replaced, because it
 ///
 /// - sleeps for a whole timeout, looks once, and sleeps again, so that it finds a lost leader after
 ///   up to three timeouts;

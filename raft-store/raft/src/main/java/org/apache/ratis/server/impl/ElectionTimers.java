@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Makes a server use [ElectionTimer] and [LockedElection], and election timeouts that may change
 /// while it runs.
 ///
-/// Ratis 3.3.0 creates a timer each time a member becomes a follower, and reads the timeouts once,
-/// when the server starts.
+/// Ratis creates a timer each time a member becomes a follower, and reads the timeouts once, when
+/// the server starts.
 public final class ElectionTimers extends RoleInfo {
     private final LongSupplier clock;
     private final LongConsumer silences;

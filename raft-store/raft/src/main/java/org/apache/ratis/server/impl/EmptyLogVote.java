@@ -8,10 +8,10 @@ import org.apache.ratis.server.RaftServer;
 /// Lets the vote of a member with an empty log count, and has a member that may have lost its log
 /// withhold its vote by itself ([io.leme.store.ratis.log.HistoryMarker]).
 ///
-/// A candidate of Ratis 3.3.0 that knows of a commit discards votes that name an empty log, so that
-/// two members of three elect nobody if one of them is new. It counts votes that name no log at
-/// all. So the voter vouches for its vote by leaving the log out: candidates of older releases
-/// count it too, and the votes of older members, which withhold nothing, are still discarded.
+/// A candidate of Ratis that knows of a commit discards votes that name an empty log, so that two
+/// members of three elect nobody if one of them is new. It counts votes that name no log at all. So
+/// the voter vouches for its vote by leaving the log out: candidates of older releases count it
+/// too, and the votes of older members, which withhold nothing, are still discarded.
 ///
 /// Test: `EmptyLogTest`.
 public final class EmptyLogVote {

@@ -7,8 +7,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /// Raises Ratis' limits when an entry above them is about to be appended.
 ///
-/// Ratis 3.3.0 has one size for the largest entry that it appends, writes and reads, and allocates
-/// a buffer of that size at the start. A follower with a lower limit than its leader ends over a
+/// Ratis has one size for the largest entry that it appends, writes and reads, and allocates a
+/// buffer of that size at the start. A follower with a lower limit than its leader ends over a
 /// larger entry. Members may have different limits for requests, as in etcd, so each begins with
 /// the usual size and takes whatever its leader sends.
 ///

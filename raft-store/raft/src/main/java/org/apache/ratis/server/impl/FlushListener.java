@@ -9,8 +9,8 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 
 /// Runs after every flush of the log, on the thread that writes the log.
 ///
-/// Ratis 3.3.0 wakes another thread after each flush to move the commit index, while all callers
-/// wait. Here the index is moved at once. The same place keeps three more patches up to date:
+/// Ratis wakes another thread after each flush to move the commit index, while all callers wait.
+/// Here the index is moved at once. The same place keeps three more patches up to date:
 /// [StaleFlushIndex], [IntrinsicCrc32C] and [SegmentChannel].
 public final class FlushListener implements Runnable {
     private final RaftServerImpl server;

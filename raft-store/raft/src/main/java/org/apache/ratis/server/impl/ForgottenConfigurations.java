@@ -8,10 +8,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /// Restores configurations that Ratis has dropped although they are still in the log.
 ///
-/// A follower of Ratis 3.3.0 drops all configurations from the first entry of a message on, also
-/// when the message is a late copy and replaces nothing. If the message does replace entries, their
-/// removal drops the configurations of the message itself. It would count votes by older members
-/// than its log has.
+/// A follower of Ratis drops all configurations from the first entry of a message on, also when the
+/// message is a late copy and replaces nothing. If the message does replace entries, their removal
+/// drops the configurations of the message itself. It would count votes by older members than its
+/// log has.
 ///
 /// Test: `ChangingVotersTest`.
 public final class ForgottenConfigurations {

@@ -7,8 +7,8 @@ import org.apache.ratis.server.leader.LeaderState;
 
 /// Disables Ratis' check whether an idle leader still has its quorum.
 ///
-/// Ratis 3.3.0 checks when a leader has had no event for a while, by the time of the last replies.
-/// A process that was paused has had neither, and would step down before it reads the replies that
+/// Ratis checks when a leader has had no event for a while, by the time of the last replies. A
+/// process that was paused has had neither, and would step down before it reads the replies that
 /// wait in its sockets. A leader that gets writes is never checked. The store has its own quorum
 /// watchdog, which allows for pauses and checks every leader.
 ///

@@ -10,8 +10,8 @@ import org.apache.ratis.server.leader.LeaderState;
 /// date before it joins.
 ///
 /// Every request of a leader carries this flag. An initializing member starts no election, neither
-/// by itself nor on request; one that was told once that it has joined remembers it. Ratis 3.3.0
-/// sends wrong flags:
+/// by itself nor on request; one that was told once that it has joined remembers it. Ratis sends
+/// wrong flags:
 ///
 /// - The leader that added a learner calls it initializing for as long as it leads. After its
 ///   promotion the member could not take over the leadership, nor stand when the leader is gone.

@@ -9,9 +9,9 @@ import org.apache.ratis.thirdparty.com.google.common.util.concurrent.ForwardingE
 /// Runs continuations of completed futures on the thread that completes them, and all other tasks
 /// on Ratis' own threads.
 ///
-/// Ratis 3.3.0 wakes a thread for every reply of a follower. These replies are the continuations
-/// here: for entries that are on disk, and for heartbeats. They are short, and the leader waits for
-/// them. The other tasks are calls that wait for other members.
+/// Ratis wakes a thread for every reply of a follower. These replies are the continuations here:
+/// for entries that are on disk, and for heartbeats. They are short, and the leader waits for them.
+/// The other tasks are calls that wait for other members.
 public final class InlineReplyExecutor extends ForwardingExecutorService {
     private static final Class<?> CONTINUATION = continuationClass();
 

@@ -6,9 +6,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 
 /// Lets any leader complete the installation of a snapshot that another one has started.
 ///
-/// Ratis 3.3.0 remembers where the log of the leader begins that told this member to fetch a
-/// snapshot, and fails when a leader whose log begins earlier asks about it. After a change of
-/// leaders the member would hold the fetched snapshot, never install it, and take no entries.
+/// Ratis remembers where the log of the leader begins that told this member to fetch a snapshot,
+/// and fails when a leader whose log begins earlier asks about it. After a change of leaders the
+/// member would hold the fetched snapshot, never install it, and take no entries.
 ///
 /// Test: `CheckpointTest`.
 public final class InstallSnapshotIndex {

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The checksum of log entries, computed by the processor's CRC-32C instructions.
 ///
-/// Ratis 3.3.0 computes it in Java, which takes a tenth of the time that callers wait for the disk.
-/// Only the two kinds of updates that the log uses are replaced: whole arrays and buffers.
+/// Ratis computes it in Java, which takes a tenth of the time that callers wait for the disk. Only
+/// the two kinds of updates that the log uses are replaced: whole arrays and buffers.
 ///
 /// Test: `IntrinsicCrc32CTest`.
 ///

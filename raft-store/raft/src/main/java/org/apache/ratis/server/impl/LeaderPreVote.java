@@ -8,7 +8,7 @@ import org.apache.ratis.server.RaftServer;
 
 /// Refuses pre-votes for as long as this member leads.
 ///
-/// Asked for one, a leader of Ratis 3.3.0 compares the time of its followers' last replies with the
+/// Asked for one, a leader of Ratis compares the time of its followers' last replies with the
 /// clock, and steps down if they are old. A leader that lacks processors has not read the newest
 /// ones yet, so a single follower that lacks them too could depose it. Here the store's quorum
 /// watchdog alone ends a leadership, and it allows for that. The others can elect a new leader

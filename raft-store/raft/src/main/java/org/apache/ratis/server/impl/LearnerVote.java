@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
 /// Votes for a member that doesn't know, or not for certain, that it has a vote.
 ///
 /// A candidate asks all voters of the last configuration in *its* log. A learner that is being
-/// promoted may lack that entry, and refuses with Ratis 3.3.0. If the leader ends at that moment
-/// and this vote is needed, nobody can be elected ever again. So every member that is asked votes,
-/// as in etcd's raft. That is safe: a member still gives one vote in a term, saves it before it
-/// replies, and only votes for a log that is not behind the entry that it defends. For a voter that
-/// is its last one, and for a member that joins or leaves it may be an earlier one.
+/// promoted may lack that entry, and Ratis then refuses. If the leader ends at that moment and this
+/// vote is needed, nobody can be elected ever again. So every member that is asked votes, as in
+/// etcd's raft. That is safe: a member still gives one vote in a term, saves it before it replies,
+/// and only votes for a log that is not behind the entry that it defends. For a voter that is its
+/// last one, and for a member that joins or leaves it may be an earlier one.
 ///
 /// The same holds for a voter that was away while the candidate was added. Ratis refuses candidates
 /// that it doesn't know; here they get the vote if their log is ahead, which that of a removed

@@ -15,8 +15,8 @@ import org.apache.ratis.util.TimeDuration;
 /// An election that changes the term, the vote and the role only under the server's lock, and only
 /// until the member has stopped being a candidate.
 ///
-/// The election of Ratis 3.3.0 locks its adapter of the server, and not the server. So it begins a
-/// term and votes for itself while the member votes for another. Both then write the same temporary
+/// The election of Ratis locks its adapter of the server, and not the server. So it begins a term
+/// and votes for itself while the member votes for another. Both then write the same temporary
 /// file, so that one write fails, or the older term and vote are saved last.
 ///
 /// A candidate of Ratis also answers another candidate, or a leader, only when the thread of its

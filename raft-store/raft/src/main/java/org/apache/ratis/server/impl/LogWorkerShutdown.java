@@ -8,8 +8,8 @@ import org.apache.ratis.util.DataQueue;
 
 /// Wakes the thread that writes the log when the log is closed.
 ///
-/// Ratis 3.3.0 sets a flag, shuts that thread's executor down, and waits. An idle thread looks at
-/// the flag once a second, so each stop of a member takes up to a second longer. An interrupt would
+/// Ratis sets a flag, shuts that thread's executor down, and waits. An idle thread looks at the
+/// flag once a second, so each stop of a member takes up to a second longer. An interrupt would
 /// close the segment under a write, so the thread gets an empty task.
 ///
 /// Test: `LogWorkerShutdownTest`.

@@ -5,10 +5,10 @@ import org.apache.ratis.util.DataQueue;
 
 /// Reports how full the queue of the thread that writes the log is.
 ///
-/// Ratis 3.3.0 waits for room in that queue while it holds the log's lock. Only the writing thread
-/// makes room, and that thread needs the same lock to reply for what it has written, for which it
-/// waits a second with each message. A follower whose disk is slower than its leader would all but
-/// stop, so entries wait for room before Ratis gets them.
+/// Ratis waits for room in that queue while it holds the log's lock. Only the writing thread makes
+/// room, and that thread needs the same lock to reply for what it has written, for which it waits a
+/// second with each message. A follower whose disk is slower than its leader would all but stop, so
+/// entries wait for room before Ratis gets them.
 ///
 /// Test: `SlowDiskTest`.
 public final class LogWriteQueue {

@@ -10,8 +10,8 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 
 /// Takes over each write of the term and the vote, before Ratis answers with them.
 ///
-/// Ratis 3.3.0 renames a new file over the old one and does not sync the directory, so that a power
-/// cut can bring the old vote back. When the write fails, it goes on with a term that is not saved.
+/// Ratis renames a new file over the old one and does not sync the directory, so that a power cut
+/// can bring the old vote back. When the write fails, it goes on with a term that is not saved.
 ///
 /// Test: `SyncOrderTest`.
 public final class MetadataListener implements RaftStorageMetadataFile {

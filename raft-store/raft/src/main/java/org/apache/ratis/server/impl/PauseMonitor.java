@@ -7,11 +7,11 @@ import org.apache.ratis.util.JvmPauseMonitor;
 /// Lets a leader stay leader after its process was paused: by a signal, by the garbage collector,
 /// or because other processes took the processors.
 ///
-/// Ratis 3.3.0 makes a leader step down after a pause of an election timeout, also when no other
-/// member could have been elected meanwhile, because its own reads trust a leader by the time of
-/// the last replies. The reads of this store confirm the leadership after each request instead. If
-/// another member was elected, the first reply of a follower carries the higher term and ends the
-/// old leadership, as in etcd.
+/// Ratis makes a leader step down after a pause of an election timeout, also when no other member
+/// could have been elected meanwhile, because its own reads trust a leader by the time of the last
+/// replies. The reads of this store confirm the leadership after each request instead. If another
+/// member was elected, the first reply of a follower carries the higher term and ends the old
+/// leadership, as in etcd.
 ///
 /// Test: `PauseTest`.
 public final class PauseMonitor {

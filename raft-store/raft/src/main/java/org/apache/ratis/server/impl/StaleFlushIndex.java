@@ -2,8 +2,8 @@ package org.apache.ratis.server.impl;
 
 /// The index up to which a follower acknowledges entries at once, because they are on disk.
 ///
-/// Ratis 3.3.0 doesn't lower it when a follower truncates its log. The first entries that replace
-/// the truncated ones would be acknowledged before they are on disk, and a crash would lose entries
+/// Ratis doesn't lower it when a follower truncates its log. The first entries that replace the
+/// truncated ones would be acknowledged before they are on disk, and a crash would lose entries
 /// that count as committed.
 ///
 /// Test: `StaleFlushIndexTest`.

@@ -7,7 +7,7 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /// Ends the wait for a new learner that will not catch up, by taking it in as it is.
 ///
-/// Ratis 3.3.0 refuses all other changes and transfers while it brings a new member up to date
+/// Ratis refuses all other changes and transfers while it brings a new member up to date
 /// (*staging*), and waits a minute for one that has died. No quorum counts on a learner, so it can
 /// catch up later.
 ///

@@ -9,8 +9,8 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.TransactionContextImpl;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/// Makes the context of an entry. Ratis 3.3.0 looks up its constructor and calls it by reflection
-/// each time, which on a follower is a fifth of the time until the entry is queued for the disk.
+/// Makes the context of an entry. Ratis looks up its constructor and calls it by reflection each
+/// time, which on a follower is a fifth of the time until the entry is queued for the disk.
 public final class TransactionContexts {
     private TransactionContexts() {}
 

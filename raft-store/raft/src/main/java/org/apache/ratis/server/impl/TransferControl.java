@@ -10,8 +10,8 @@ import org.apache.ratis.util.function.CheckedRunnable;
 
 /// Ends leadership transfers of Ratis that have failed, and repeats their request to the successor.
 ///
-/// A leader takes no entries during a transfer. Ratis 3.3.0 handles the end of a transfer wrongly
-/// in two cases:
+/// A leader takes no entries during a transfer. Ratis handles the end of a transfer wrongly in two
+/// cases:
 ///
 /// - When the successor cannot be reached at once, the transfer fails and never ends: the leader
 ///   would refuse all entries for as long as it leads.

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the log without syncing it to disk, for `--unsafe-no-fsync`.
 ///
-/// Ratis 3.3.0 syncs in each flush, and its settings can at most move that to another thread. This
-/// runs before each flush: it writes what the flush would write, and marks it as synced. Only the
-/// first bytes of each new file are still synced.
+/// Ratis syncs in each flush, and its settings can at most move that to another thread. This runs
+/// before each flush: it writes what the flush would write, and marks it as synced. Only the first
+/// bytes of each new file are still synced.
 ///
 /// Test: `UnsyncedLogTest`.
 ///

@@ -1,4 +1,4 @@
-/// Patches of Ratis 3.3.0 that need its package-private or private members, one class for each gap.
+/// Patches of Ratis that need its package-private or private members, one class for each gap.
 ///
 /// Each class says what Ratis does, what would go wrong without the patch, and which test shows it.
 /// docs/internals/ratis.md lists all gaps. [RatisInternals] alone looks private members up, and

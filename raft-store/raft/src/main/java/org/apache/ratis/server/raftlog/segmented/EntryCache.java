@@ -11,7 +11,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /// Drops entries from Ratis' cache once they are applied and sent, so that they die young. Ratis
-/// 3.3.0 keeps two segments on the heap, which every young collection would copy.
+/// keeps two segments on the heap, which every young collection would copy.
 ///
 /// A dropped entry that is needed again is read alone. Ratis would load its whole segment, and fail
 /// on one that is being written.

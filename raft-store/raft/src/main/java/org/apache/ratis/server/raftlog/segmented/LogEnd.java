@@ -5,8 +5,8 @@ import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the end of the log, which a leader needs a dozen times for each entry. Ratis 3.3.0 takes a
-/// lock and searches the open segment twice.
+/// Finds the end of the log, which a leader needs a dozen times for each entry. Ratis takes a lock
+/// and searches the open segment twice.
 ///
 /// Threads: any.
 public final class LogEnd {

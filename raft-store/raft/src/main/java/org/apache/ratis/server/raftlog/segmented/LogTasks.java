@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Runs the store's own steps before and after the tasks of the thread that writes the log.
 /// Durability depends on them: they sync the directory, and mark a truncation while it runs.
 ///
-/// Ratis 3.3.0 has no hook for that. So this takes the place of the list inside that thread's
-/// queue, and wraps each task that the thread takes out. The queue keeps its lock and its limits.
+/// Ratis has no hook for that. So this takes the place of the list inside that thread's queue, and
+/// wraps each task that the thread takes out. The queue keeps its lock and its limits.
 ///
 /// Tests: `DirectorySyncTest`, `SyncOrderTest`, `LargeEntryTest`.
 public final class LogTasks extends ForwardingQueue<Task> {

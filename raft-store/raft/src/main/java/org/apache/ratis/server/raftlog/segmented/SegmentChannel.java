@@ -10,8 +10,8 @@ import org.apache.ratis.util.function.CheckedBiFunction;
 /// Writes the open segment, with zeros ahead only of small entries.
 ///
 /// A sync of a file that has grown also has to write its size and its blocks, which zeros ahead
-/// spare the next entries. Ratis 3.3.0 puts them before all entries, and so writes the log twice.
-/// For a large entry that costs more than it saves.
+/// spare the next entries. Ratis puts them before all entries, and so writes the log twice. For a
+/// large entry that costs more than it saves.
 ///
 /// Test: `SegmentChannelTest`.
 ///

@@ -1,4 +1,4 @@
-/// The patches of Ratis 3.3.0 that need the package-private classes of its log.
+/// The patches of Ratis that need the package-private classes of its log.
 ///
 /// `org.apache.ratis.server.impl` has the other patches.
 package org.apache.ratis.server.raftlog.segmented;
