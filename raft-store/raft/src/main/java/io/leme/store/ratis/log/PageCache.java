@@ -23,10 +23,12 @@ final class PageCache {
     private PageCache() {}
 
     /// Does nothing on other systems, or if the file is gone. Pages that are not on disk yet stay.
+    ///
+    /// @return whether the kernel has accepted the advice
     @SuppressWarnings("IllegalCatch") // invokeExact declares Throwable
-    static void evict(Path file) {
+    static boolean evict(Path file) {
         if (!System.getProperty("os.name").equals("Linux")) {
-            return;
+            return false;
         }
         try (Arena arena = Arena.ofConfined()) {
             int descriptor =
@@ -34,12 +36,14 @@ final class PageCache {
                             Libc.OPEN.invokeExact(
                                     arena.allocateFrom(file.toString()), READ_ONLY_CLOSE_ON_EXEC);
             if (descriptor >= 0) {
-                var _ = (int) Libc.ADVISE.invokeExact(descriptor, 0L, 0L, POSIX_FADV_DONTNEED);
+                int error = (int) Libc.ADVISE.invokeExact(descriptor, 0L, 0L, POSIX_FADV_DONTNEED);
                 var _ = (int) Libc.CLOSE.invokeExact(descriptor);
+                return error == 0;
             }
         } catch (Throwable unsupported) {
             LOG.debug("cannot evict {} from the page cache", file, unsupported);
         }
+        return false;
     }
 
     /// Is linked at its first use.

@@ -2,10 +2,16 @@ package io.leme.store.ratis.log;
 
 import io.leme.store.base.Ticker;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -14,7 +20,8 @@ import org.slf4j.LoggerFactory;
 /// reuse their pages. In a virtual machine, a write to pages that the host has yet to supply takes
 /// three times as long.
 ///
-/// A log that grows slowly stays cached, because a restart reads all of it.
+/// A restart, the archive or a follower that is far behind then reads those segments from disk. So
+/// a log that grows slowly stays cached.
 ///
 /// Threads: any.
 public final class SegmentEviction {
@@ -31,6 +38,17 @@ public final class SegmentEviction {
     private final Consumer<Path> evict;
     private final Deque<Closed> kept = new ArrayDeque<>();
 
+    /// Ends when it is idle. One waiting run is enough, because a run finds all new segments.
+    private final Executor thread =
+            new ThreadPoolExecutor(
+                    0,
+                    1,
+                    1,
+                    TimeUnit.SECONDS,
+                    new ArrayBlockingQueue<>(1),
+                    Thread.ofPlatform().daemon().name("log-eviction").factory(),
+                    new ThreadPoolExecutor.DiscardPolicy());
+
     private record Closed(Segment segment, long nanos) {}
 
     public SegmentEviction(Path directory, Ticker ticker) {
@@ -43,28 +61,33 @@ public final class SegmentEviction {
         this.evict = evict;
     }
 
-    /// Called after a segment was created or closed. Works on a thread of its own, because an
-    /// eviction takes milliseconds.
+    /// Called after a segment was created or closed. Neither blocks nor fails.
     public void start() {
-        Thread.ofPlatform().daemon().name("log-eviction").start(this::run);
+        try {
+            thread.execute(this::run);
+        } catch (OutOfMemoryError noThread) {
+            LOG.debug("cannot start the thread that evicts segments", noThread);
+        }
     }
 
     synchronized void run() {
         try {
-            Segment.in(directory).reversed().stream()
-                    .filter(segment -> segment.last().isPresent())
-                    .findFirst()
-                    .ifPresent(this::keep);
-        } catch (IOException unlisted) {
+            List<Segment> closed =
+                    Segment.in(directory).stream()
+                            .filter(segment -> segment.last().isPresent())
+                            .toList();
+            int known = kept.isEmpty() ? -1 : closed.indexOf(kept.getLast().segment);
+            // After a start or a truncation, only the newest segment is known to be recent.
+            closed.stream()
+                    .skip(known >= 0 ? known + 1 : Math.max(0, closed.size() - 1))
+                    .forEach(this::keep);
+        } catch (IOException | UncheckedIOException unlisted) {
             LOG.debug("cannot list the segments of the log", unlisted);
         }
     }
 
-    private void keep(Segment newest) {
-        if (!kept.isEmpty() && kept.getLast().segment.equals(newest)) {
-            return;
-        }
-        kept.addLast(new Closed(newest, ticker.nanos()));
+    private void keep(Segment segment) {
+        kept.addLast(new Closed(segment, ticker.nanos()));
         if (kept.size() > KEPT_SEGMENTS) {
             Closed oldest = kept.removeFirst();
             if (ticker.nanos() - oldest.nanos < QUICK.toNanos()) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class SegmentEvictionTest {
@@ -34,14 +35,26 @@ class SegmentEvictionTest {
     void evictionKeepsUnsyncedContentAndIgnoresAPurgedFile() throws IOException {
         Path file = Files.writeString(directory.resolve("log_1-1"), "entry");
 
-        PageCache.evict(file);
-        PageCache.evict(directory.resolve("log_0-0"));
+        assertThat(PageCache.evict(file)).isEqualTo(OS.LINUX.isCurrentOs());
+        assertThat(PageCache.evict(directory.resolve("log_0-0"))).isFalse();
 
         assertThat(Directories.children(directory)).containsExactly(file);
         assertThat(file).hasContent("entry");
     }
 
-    private void write(int segments, Duration each) throws IOException {
+    @Test
+    void aLateRunFindsAllNewSegments() throws IOException {
+        SegmentEviction eviction = write(1, Duration.ZERO);
+        for (int index = 1; index < SegmentEviction.KEPT_SEGMENTS + 2; index++) {
+            Files.createFile(directory.resolve("log_" + index + "-" + index));
+        }
+
+        eviction.run();
+
+        assertThat(evicted).containsExactly("log_0-0", "log_1-1");
+    }
+
+    private SegmentEviction write(int segments, Duration each) throws IOException {
         var eviction =
                 new SegmentEviction(
                         directory,
@@ -54,5 +67,6 @@ class SegmentEvictionTest {
             Files.move(open, directory.resolve("log_" + index + "-" + index));
             eviction.run();
         }
+        return eviction;
     }
 }
