@@ -5,6 +5,7 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import java.nio.channels.ClosedChannelException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -166,6 +167,10 @@ public final class StoreExceptions {
 
     /// [ErrorCode] has the names of all of gRPC's codes except `OK`.
     static ErrorCode code(Status status) {
-        return ErrorCode.valueOf(status.getCode().name());
+        // gRPC reports UNKNOWN for a call that it writes to a connection that has just closed.
+        boolean closed =
+                status.getCode() == Status.Code.UNKNOWN
+                        && status.getCause() instanceof ClosedChannelException;
+        return closed ? ErrorCode.UNAVAILABLE : ErrorCode.valueOf(status.getCode().name());
     }
 }

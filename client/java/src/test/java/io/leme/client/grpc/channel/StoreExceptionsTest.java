@@ -56,6 +56,15 @@ final class StoreExceptionsTest {
     }
 
     @Test
+    void aConnectionThatHasJustClosedIsUnavailable() {
+        Status closed = Status.UNKNOWN.withCause(new ClosedChannelException());
+
+        assertThat(StoreExceptions.of(closed, CallKind.WRITE, false, member).code())
+                .isEqualTo(ErrorCode.UNAVAILABLE);
+        assertThat(family(closed, CallKind.WRITE, true)).isEqualTo(ErrorFamily.UNKNOWN_OUTCOME);
+    }
+
+    @Test
     void rejectedWritesAreReportedAsRejected() {
         for (Status refused :
                 new Status[] {
