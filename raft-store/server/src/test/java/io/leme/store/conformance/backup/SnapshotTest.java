@@ -82,7 +82,9 @@ class SnapshotTest {
         try (var places = Cluster.prepare(ClusterPlan.of(Program.ETCD, 1), "snapshot-in-etcd")) {
             Member etcd = places.member(0);
             MemberSettings member = etcd.settings();
-            Tool.etcdctl(
+            // From etcd 3.6 on, only etcdutl restores.
+            Tool.run(
+                            Programs.find("etcdutl").orElse("etcdctl"),
                             "snapshot",
                             "restore",
                             file.toString(),

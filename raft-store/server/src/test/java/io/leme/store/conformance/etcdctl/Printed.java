@@ -16,7 +16,7 @@ record Printed(int code, String output, String errors) {
                         "\"(cluster_id|member_id|leader|ID|memberID|id)\":\\d+", "\"$1\":ID"
                     },
                     new String[] {"\"lease\":\\d{10,}", "\"lease\":ID"},
-                    new String[] {"\"(ClusterID|MemberID|Leader|ID)\" : \\d+", "\"$1\" : ID"},
+                    new String[] {"\"(ClusterID|MemberID|Leader|ID)\" : [0-9a-f]+", "\"$1\" : ID"},
                     new String[] {
                         "\"(raft_term|raftTerm|raftIndex|raftAppliedIndex)\":\\d+", "\"$1\":N"
                     },
@@ -27,6 +27,12 @@ record Printed(int code, String output, String errors) {
                     new String[] {"(true|false), (true|false), \\d+, \\d+, \\d+", "$1, $2, N"},
                     new String[] {"remaining\\(\\d+s\\)", "remaining(SECONDS)"},
                     new String[] {"\\d+(\\.\\d+)? [kMG]?B", "SIZE"},
+                    // The part of the database that is not in use.
+                    new String[] {"(SIZE[, │]+)\\d+%", "$1PERCENT"},
+                    // Go's protobuf varies the spaces in the text of a message.
+                    new String[] {" +(alarm:\\w+) ?", " $1"},
+                    new String[] {"│", "|"},
+                    new String[] {"─+", "-"},
                     new String[] {"took = [0-9.]+[µm]?s", "took = TIME"},
                     new String[] {"\"Took\" : \"[^\"]*\"", "\"Took\" : TIME"},
                     new String[] {"\"took\":(\"[^\"]*\"|[0-9.e-]+)", "\"took\":TIME"},

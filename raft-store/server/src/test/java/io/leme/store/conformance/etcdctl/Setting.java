@@ -62,10 +62,11 @@ record Setting(int members, boolean encrypted, boolean guarded) {
     }
 
     /// Passwords are cheap to check, as every command of a guarded cluster logs in.
+    /// Sets a quota, because the defaults differ.
     ClusterPlan plan(Program program, Transport transport) {
         return ClusterPlan.of(program, members)
                 .withTransport(transport)
-                .withFlags("--bcrypt-cost=4");
+                .withFlags("--bcrypt-cost=4", "--quota-backend-bytes=" + (1 << 30));
     }
 
     @Override
