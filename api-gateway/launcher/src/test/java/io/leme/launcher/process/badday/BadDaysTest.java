@@ -60,7 +60,9 @@ class BadDaysTest {
         List<Diary> kubernetes;
         try (var processes = new Closer()) {
             var cluster = new RealKubernetes(folder.resolve("kubernetes"), processes);
-            kubernetes = new BadDay(cluster, seeds(ALL), Map.of()).tell();
+            // A round waits for the recorded objects, because Kubernetes lags on a busy machine
+            // too.
+            kubernetes = new BadDay(cluster, seeds(ALL), bySeed(allRecorded())).tell();
         }
         save("kubernetes.txt", kubernetes);
 
@@ -69,8 +71,7 @@ class BadDaysTest {
 
     private static void assertAgreement(StoryCluster leme, List<Diary> kubernetes)
             throws Exception {
-        Map<Integer, Diary> expected = new TreeMap<>();
-        kubernetes.forEach(each -> expected.put(each.seed(), each));
+        Map<Integer, Diary> expected = bySeed(kubernetes);
         List<Diary> told = new BadDay(leme, expected.keySet(), expected).tell();
         save("leme.txt", told);
 
@@ -91,11 +92,19 @@ class BadDaysTest {
     private static List<Diary> recorded(String byDefault) {
         List<Integer> seeds = seeds(byDefault);
         List<Diary> diaries =
-                Diary.parse(BundledText.read(BadDaysTest.class, "kubernetes.txt")).stream()
-                        .filter(each -> seeds.contains(each.seed()))
-                        .toList();
+                allRecorded().stream().filter(each -> seeds.contains(each.seed())).toList();
         assertThat(diaries).map(Diary::seed).containsAll(seeds);
         return diaries;
+    }
+
+    private static List<Diary> allRecorded() {
+        return Diary.parse(BundledText.read(BadDaysTest.class, "kubernetes.txt"));
+    }
+
+    private static Map<Integer, Diary> bySeed(List<Diary> diaries) {
+        Map<Integer, Diary> bySeed = new TreeMap<>();
+        diaries.forEach(each -> bySeed.put(each.seed(), each));
+        return bySeed;
     }
 
     private static void save(String name, List<Diary> diaries) throws IOException {
