@@ -31,6 +31,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketAddress;
@@ -59,7 +60,8 @@ public final class MemberConnection implements AutoCloseable {
 
     private final SnapshotDownload.Member member;
     private final EventLoopGroup loop =
-            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+            new MultiThreadIoEventLoopGroup(
+                    1, new DefaultThreadFactory("member-connection"), NioIoHandler.newFactory());
     private final ManagedChannel channel;
     private volatile Metadata headers = new Metadata();
 
@@ -223,6 +225,16 @@ public final class MemberConnection implements AutoCloseable {
     @Override
     public void close() {
         channel.shutdownNow();
+        Thread.startVirtualThread(this::endLoop);
+    }
+
+    /// The loop outlives the channel, because cancelled calls release their buffers on it.
+    private void endLoop() {
+        try {
+            var _ = channel.awaitTermination(5, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 

@@ -61,8 +61,8 @@ record Setting(int members, boolean encrypted, boolean guarded) {
         return new Transport.Tls(certificates.authority(), identity.certificate(), identity.key());
     }
 
-    /// Passwords are cheap to check, as every command of a guarded cluster logs in.
-    /// Sets a quota, because the defaults differ.
+    /// Passwords are cheap to check, as every command of a guarded cluster logs in. Sets a quota,
+    /// because the defaults differ.
     ClusterPlan plan(Program program, Transport transport) {
         return ClusterPlan.of(program, members)
                 .withTransport(transport)
