@@ -14,6 +14,7 @@ import java.util.List;
 /// A watch at a member of the follower, which has to outlast the promotion. [WatchCheck] verifies
 /// its events. They are few and small, so they are read only afterwards.
 final class LastingWatch implements AutoCloseable {
+    private static final String STEPPED_ASIDE = "there is no connection available";
     private static final KeySpan KEYS = KeySpan.ofPrefix(KeyLayout.LEASED);
     private static final WatchCreateRequest REQUEST =
             WatchCreateRequest.newBuilder().setKey(KEYS.key()).setRangeEnd(KEYS.end()).build();
@@ -55,7 +56,10 @@ final class LastingWatch implements AutoCloseable {
                 report(response);
             }
         } catch (StatusException ended) {
-            report(ended.getStatus());
+            // A member that a fault has made sick ends its streams, so that clients move on.
+            if (!(faults && STEPPED_ASIDE.equals(ended.getStatus().getDescription()))) {
+                report(ended.getStatus());
+            }
         }
     }
 
