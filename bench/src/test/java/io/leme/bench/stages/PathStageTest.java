@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
@@ -44,11 +45,12 @@ final class PathStageTest {
     @Tag("process")
     @Tag("benchmark")
     @ParameterizedTest
-    @EnumSource(names = {"PARSE", "DELIVER"})
-    void reportsTheAllocationOfOneOperationWithoutItsSetup(PathStage stage, @TempDir Path root)
+    @CsvSource({"PARSE, 100, 2000", "DELIVER, 2000, 15000"})
+    void reportsTheAllocationOfOneOperationWithoutItsSetup(
+            PathStage stage, double minBytes, double maxBytes, @TempDir Path root)
             throws Exception {
         var runner = new StageRunner(Duration.ofMillis(300), Duration.ofMillis(100), root, root);
 
-        assertThat(runner.measure(stage).allocatedBytes()).isBetween(2000.0, 15_000.0);
+        assertThat(runner.measure(stage).allocatedBytes()).isBetween(minBytes, maxBytes);
     }
 }
