@@ -22,7 +22,7 @@ check_jar() {
   local foreign
   [[ -s $library ]] || die "$library is missing; run: ./leme build"
   foreign=$("${bin}jar" tf "$library" \
-    | sed -E '\:/$|^io/leme/client/|^META-INF/(maven/|services/io\.leme\.|[A-Z.]+$):d')
+    | sed -E '\:/$|^io/leme/client/|^META-INF/(maven/|services/io\.leme\.|LICENSE-|NOTICE-|[A-Z.]+$):d')
   [[ -z $foreign ]] || die "these files are not relocated:" "$foreign"
 }
 
