@@ -5,16 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.transform.TransformerException;
 import javax.xml.transform.TransformerFactory;
 import javax.xml.transform.dom.DOMSource;
 import javax.xml.transform.stream.StreamResult;
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
 
 /// A CycloneDX document in XML. Maven's plugin writes it, and a release adds what no dependency
 /// declares. Its hashes are those of the libraries as published, before the release repacks them.
@@ -27,7 +22,7 @@ final class BillOfMaterials {
 
     /// Makes the release the subject of a module's document, and that module one of its libraries.
     BillOfMaterials(Path moduleDocument, String version) throws IOException {
-        root = parse(moduleDocument);
+        root = XmlFiles.root(moduleDocument);
         components = child(root, "components");
         Element metadata = child(root, "metadata");
         Element module = child(metadata, "component");
@@ -86,8 +81,8 @@ final class BillOfMaterials {
 
     /// Adds the npm packages that a module unpacks, whose versions are properties of its POM.
     void addWebJars(Path pom) throws IOException {
-        Element project = parse(pom);
-        for (Element item : elements(project.getElementsByTagName("artifactItem"))) {
+        Element project = XmlFiles.root(pom);
+        for (Element item : XmlFiles.descendants(project, "artifactItem")) {
             String name = text(item, "artifactId");
             String version = text(child(project, "properties"), name + ".version");
             addComponent(components, "library", name, version, "pkg:npm/" + name + "@" + version);
@@ -118,20 +113,11 @@ final class BillOfMaterials {
         return component;
     }
 
-    private static Element parse(Path file) throws IOException {
-        try {
-            var parser = DocumentBuilderFactory.newInstance().newDocumentBuilder();
-            return parser.parse(file.toFile()).getDocumentElement();
-        } catch (ParserConfigurationException | SAXException e) {
-            throw new IOException("can't read " + file, e);
-        }
-    }
-
     private static Element add(Element parent, String name) {
         return (Element) parent.appendChild(parent.getOwnerDocument().createElement(name));
     }
 
-    /// Adds the child if it is missing.
+    /// Returns the first child element of this name, and creates one if there is none.
     private static Element child(Element parent, String name) {
         return children(parent, name).stream().findFirst().orElseGet(() -> add(parent, name));
     }
@@ -141,14 +127,8 @@ final class BillOfMaterials {
     }
 
     private static List<Element> children(Element parent, String name) {
-        return elements(parent.getElementsByTagName(name)).stream()
+        return XmlFiles.descendants(parent, name).stream()
                 .filter(element -> parent.isSameNode(element.getParentNode()))
-                .toList();
-    }
-
-    private static List<Element> elements(NodeList nodes) {
-        return IntStream.range(0, nodes.getLength())
-                .mapToObj(index -> (Element) nodes.item(index))
                 .toList();
     }
 }

@@ -9,13 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
-import org.w3c.dom.Document;
-import org.w3c.dom.NodeList;
-import org.xml.sax.SAXException;
+import org.w3c.dom.Element;
 
 /// The source tree: its modules, its build output, and the processes that run in it.
 final class Checkout {
@@ -31,23 +26,16 @@ final class Checkout {
     final List<String> modules;
 
     Checkout(Path root) throws IOException {
-        Document pom;
-        try {
-            var parser = DocumentBuilderFactory.newDefaultInstance().newDocumentBuilder();
-            pom = parser.parse(root.resolve("pom.xml").toFile());
-        } catch (ParserConfigurationException | SAXException invalid) {
-            throw new IOException("pom.xml is invalid: " + invalid.getMessage(), invalid);
-        }
+        Element pom = XmlFiles.root(root.resolve("pom.xml"));
         this.root = root;
         this.version = elements(pom, "revision").getFirst();
         this.releaseTime = elements(pom, "project.build.outputTimestamp").getFirst();
         this.modules = elements(pom, "module");
     }
 
-    private static List<String> elements(Document pom, String name) {
-        NodeList found = pom.getElementsByTagName(name);
-        return IntStream.range(0, found.getLength())
-                .mapToObj(i -> found.item(i).getTextContent().strip())
+    private static List<String> elements(Element pom, String name) {
+        return XmlFiles.descendants(pom, name).stream()
+                .map(element -> element.getTextContent().strip())
                 .toList();
     }
 
