@@ -13,7 +13,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /// The web servers and the pod `client` of `story.yaml`.
 final class StoryApplication {
-    /// A kubelet looks at a pod only once a minute, and backs off after a failure.
+    /// Allows several minutes, because a kubelet syncs a pod once a minute and backs off after a
+    /// failure.
     private static final Duration KUBELET_BOUND = Duration.ofMinutes(4);
 
     static final String CURL = "curl -fsS --max-time 60 ";

@@ -23,7 +23,7 @@ class ManualCommandsTest {
                             + WORD
                             + ")++)(`?)");
 
-    /// These stand for any command or flags.
+    /// Matches placeholders such as `COMMAND`. A command is parsed only up to the first one.
     private static final Pattern PLACEHOLDER = Pattern.compile("\\.{3}|COMMAND|NAME|\\$\\w+_ARGS");
 
     @Test

@@ -222,7 +222,7 @@ class GuidesTest {
         }
     }
 
-    /// Takes the first remaining command that contains the text.
+    /// Returns the page's next command that contains the text, and marks it as run.
     private String shown(String text) {
         String line = matching(text).getFirst();
         remaining.remove(line);

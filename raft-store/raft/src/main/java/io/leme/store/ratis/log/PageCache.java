@@ -46,7 +46,7 @@ final class PageCache {
         return false;
     }
 
-    /// Is linked at its first use.
+    /// Holds the C functions, so that they are linked at the first eviction and not at startup.
     private static final class Libc {
         static final MethodHandle OPEN = link("open", ADDRESS, JAVA_INT);
         static final MethodHandle ADVISE =

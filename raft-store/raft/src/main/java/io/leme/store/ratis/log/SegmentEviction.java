@@ -38,7 +38,8 @@ public final class SegmentEviction {
     private final Consumer<Path> evict;
     private final Deque<Closed> kept = new ArrayDeque<>();
 
-    /// Ends when it is idle. One waiting run is enough, because a run finds all new segments.
+    /// Runs evictions on one thread, which exits when idle. It queues one task and drops further
+    /// ones, because each task handles all new segments.
     private final Executor thread =
             new ThreadPoolExecutor(
                     0,
