@@ -101,17 +101,14 @@ public final class TestCertificates {
     }
 
     /// The identity as the JDK's own TLS wants it.
-    KeyManager[] keyManagers(Identity identity) throws IOException, GeneralSecurityException {
-        Certificate certificate;
-        try (InputStream file = Files.newInputStream(identity.certificate)) {
-            certificate = CertificateFactory.getInstance("X.509").generateCertificate(file);
-        }
+    private static KeyManager[] keyManagers(Identity identity)
+            throws IOException, GeneralSecurityException {
         String pem = Files.readString(identity.key).replaceAll("-----[A-Z ]+-----|\\s", "");
         var encoded = new PKCS8EncodedKeySpec(Base64.getDecoder().decode(pem));
         PrivateKey key = KeyFactory.getInstance("EC").generatePrivate(encoded);
         KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
         store.load(null, null);
-        store.setKeyEntry("key", key, new char[0], new Certificate[] {certificate});
+        store.setKeyEntry("key", key, new char[0], new Certificate[] {certificate(identity)});
         KeyManagerFactory factory =
                 KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, new char[0]);

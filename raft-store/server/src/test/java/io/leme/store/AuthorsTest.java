@@ -1,17 +1,16 @@
 package io.leme.store;
 
+import static io.leme.store.StoreCalls.addUser;
+import static io.leme.store.StoreCalls.grantRole;
+import static io.leme.store.StoreCalls.logIn;
+import static io.leme.store.StoreCalls.putRequest;
+import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.TlsChannelCredentials;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
-import io.leme.store.TestCertificates.Identity;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.command.Author;
@@ -27,12 +26,8 @@ import io.leme.wire.rpc.AuthEnableRequest;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthRoleAddRequest;
 import io.leme.wire.rpc.AuthRoleGrantPermissionRequest;
-import io.leme.wire.rpc.AuthUserAddRequest;
-import io.leme.wire.rpc.AuthUserGrantRoleRequest;
-import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -50,23 +45,11 @@ final class AuthorsTest {
     @Test
     void theStoresOwnUserStandsBesideWhatTheCallerClaims() throws Exception {
         var certificates = new TestCertificates(directory);
-        Identity server = certificates.issue("server");
-        try (RunningStore store =
-                RunningStore.start(
-                        directory,
-                        "https",
-                        "--cert-file=" + server.certificate(),
-                        "--key-file=" + server.key(),
-                        "--trusted-ca-file=" + certificates.authority())) {
-            ManagedChannel port = connect(store, certificates);
+        try (RunningStore store = RunningStore.startWithTls(directory, certificates)) {
+            ManagedChannel port = store.connectWithTls(certificates, certificates.issue("client"));
             ManagedChannel inProcess = store.inProcessChannel("local");
-            try {
-                write(port, inProcess);
-                writeAsUser(port, inProcess);
-            } finally {
-                port.shutdownNow();
-                inProcess.shutdownNow();
-            }
+            write(port, inProcess);
+            writeAsUser(port, inProcess);
         }
 
         assertThat(authors())
@@ -99,28 +82,16 @@ final class AuthorsTest {
     private static void writeAsUser(Channel port, Channel inProcess) {
         var auth = AuthGrpc.newBlockingStub(inProcess);
         for (String name : List.of("root", "guest")) {
-            var _ =
-                    auth.userAdd(
-                            AuthUserAddRequest.newBuilder()
-                                    .setName(name)
-                                    .setPassword("secret")
-                                    .build());
+            addUser(inProcess, name);
             var _ = auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(name).build());
-            var _ =
-                    auth.userGrantRole(
-                            AuthUserGrantRoleRequest.newBuilder()
-                                    .setUser(name)
-                                    .setRole(name)
-                                    .build());
+            grantRole(inProcess, name, name);
         }
         var grant = AuthRoleGrantPermissionRequest.newBuilder().setName("guest");
         grant.getPermBuilder().setPermType(Permission.Type.READWRITE).setKey(request().getKey());
         var _ = auth.roleGrantPermission(grant.build());
         var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
-        var login = AuthenticateRequest.newBuilder().setName("guest").setPassword("secret").build();
-        var headers = new Metadata();
-        headers.put(CallerCredentials.TOKEN, auth.authenticate(login).getToken());
-        Channel guest = claiming(with(port, headers), claim("root"));
+        String token = logIn(inProcess, "guest");
+        Channel guest = claiming(withHeader(port, CallerCredentials.TOKEN, token), claim("root"));
 
         put(guest);
         var other = request().toBuilder().setKey(ByteString.copyFromUtf8("other")).build();
@@ -143,23 +114,12 @@ final class AuthorsTest {
         }
     }
 
-    private static ManagedChannel connect(RunningStore store, TestCertificates certificates)
-            throws IOException {
-        Identity client = certificates.issue("client");
-        var tls =
-                TlsChannelCredentials.newBuilder()
-                        .keyManager(client.certificate().toFile(), client.key().toFile())
-                        .trustManager(certificates.authority().toFile())
-                        .build();
-        return NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort, tls).build();
-    }
-
     private static void put(Channel channel) {
         var _ = KVGrpc.newBlockingStub(channel).put(request());
     }
 
     private static PutRequest request() {
-        return PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("key")).build();
+        return putRequest("key", "");
     }
 
     private static byte[] claim(String user) {
@@ -178,13 +138,6 @@ final class AuthorsTest {
     }
 
     private static Channel claiming(Channel channel, byte[] header) {
-        var headers = new Metadata();
-        headers.put(AuthorInterceptor.HEADER, header);
-        return with(channel, headers);
-    }
-
-    private static Channel with(Channel channel, Metadata headers) {
-        return ClientInterceptors.intercept(
-                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+        return withHeader(channel, AuthorInterceptor.HEADER, header);
     }
 }

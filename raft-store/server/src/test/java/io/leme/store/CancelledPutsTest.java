@@ -1,10 +1,10 @@
 package io.leme.store;
 
+import static io.leme.store.StoreCalls.putRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
@@ -20,40 +20,30 @@ class CancelledPutsTest {
     @Test
     void everyPutThatIsAppliedHasItsOwnValue(@TempDir Path directory) throws Exception {
         try (var store = RunningStore.start(directory, "http")) {
-            ManagedChannel channel =
-                    ManagedChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                            .usePlaintext()
-                            .build();
-            try {
-                for (int round = 0; round < 10; round++) {
-                    var puts =
-                            IntStream.range(100 * round, 100 * round + 100)
-                                    .mapToObj(number ->
-                                            KVGrpc.newFutureStub(channel)
-                                                    .put(put("k%04d".formatted(number))))
-                                    .toList();
-                    var _ = puts.getFirst().get();
-                    puts.forEach(put -> put.cancel(true));
-                }
-
-                var all =
-                        RangeRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8("k"))
-                                .setRangeEnd(ByteString.copyFromUtf8("l"));
-                assertThat(KVGrpc.newBlockingStub(channel).range(all.build()).getKvsList())
-                        .hasSizeGreaterThanOrEqualTo(10)
-                        .allMatch(kv ->
-                                kv.getValue().equals(put(kv.getKey().toStringUtf8()).getValue()));
-            } finally {
-                channel.shutdownNow();
+            ManagedChannel channel = store.connect();
+            for (int round = 0; round < 10; round++) {
+                var puts =
+                        IntStream.range(100 * round, 100 * round + 100)
+                                .mapToObj(number ->
+                                        KVGrpc.newFutureStub(channel)
+                                                .put(put("k%04d".formatted(number))))
+                                .toList();
+                var _ = puts.getFirst().get();
+                puts.forEach(put -> put.cancel(true));
             }
+
+            var all =
+                    RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("k"))
+                            .setRangeEnd(ByteString.copyFromUtf8("l"));
+            assertThat(KVGrpc.newBlockingStub(channel).range(all.build()).getKvsList())
+                    .hasSizeGreaterThanOrEqualTo(10)
+                    .allMatch(
+                            kv -> kv.getValue().equals(put(kv.getKey().toStringUtf8()).getValue()));
         }
     }
 
     private static PutRequest put(String key) {
-        return PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key))
-                .setValue(ByteString.copyFromUtf8(key.repeat(600)))
-                .build();
+        return putRequest(key, key.repeat(600));
     }
 }

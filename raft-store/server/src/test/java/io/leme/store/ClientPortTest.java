@@ -1,31 +1,25 @@
 package io.leme.store;
 
+import static io.leme.store.StoreCalls.enableAuth;
+import static io.leme.store.StoreCalls.putRequest;
+import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
-import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
-import io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.TestCertificates.Identity;
 import io.leme.wire.history.ChangesRequest;
 import io.leme.wire.history.HistoryGrpc;
 import io.leme.wire.history.KeyRange;
 import io.leme.wire.history.LocateRequest;
-import io.leme.wire.rpc.AuthEnableRequest;
-import io.leme.wire.rpc.AuthGrpc;
-import io.leme.wire.rpc.AuthUserAddRequest;
-import io.leme.wire.rpc.AuthUserGrantRoleRequest;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.HashKVRequest;
@@ -33,29 +27,20 @@ import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeRequest.SortTarget;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.StatusRequest;
 import io.leme.wire.rpc.TxnRequest;
-import io.netty.handler.ssl.SslContext;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,23 +54,16 @@ class ClientPortTest {
     void grpcAndBothVersionsOfHttpShareThePort() throws Exception {
         try (RunningStore store = RunningStore.start(directory, "http");
                 HttpClient http = HttpClient.newHttpClient()) {
-            ManagedChannel channel =
-                    NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                            .usePlaintext()
-                            .build();
-            try {
-                putAndGet(channel);
-                assertHealthy(channel);
-                assertHttpFace(
-                        http, "http://127.0.0.1:" + store.clientPort, HttpClient.Version.HTTP_1_1);
-                assertStreamedInPieces(channel);
-                assertHashOutlivesItsCompaction(channel);
-                assertStreamedBySortTarget(channel);
-                assertLargeMetadataPasses(channel);
-                assertNestedAsDeepAsInEtcd(channel);
-            } finally {
-                stop(channel);
-            }
+            ManagedChannel channel = store.connect();
+            putAndGet(channel);
+            assertHealthy(channel);
+            assertHttpFace(
+                    http, "http://127.0.0.1:" + store.clientPort, HttpClient.Version.HTTP_1_1);
+            assertStreamedInPieces(channel);
+            assertHashOutlivesItsCompaction(channel);
+            assertStreamedBySortTarget(channel);
+            assertLargeMetadataPasses(channel);
+            assertNestedAsDeepAsInEtcd(channel);
         }
     }
 
@@ -116,19 +94,17 @@ class ClientPortTest {
     @Test
     void withTlsTheClientsPreferenceDecides() throws Exception {
         TestCertificates certificates = new TestCertificates(directory);
-        Identity server = certificates.issue("server");
         Identity client = certificates.issue("gateway");
-        try (RunningStore store = startWithTls(certificates, server)) {
-            ManagedChannel channel = channel(store, certificates, client);
+        try (RunningStore store =
+                RunningStore.startWithTls(directory, certificates, "--client-cert-auth")) {
+            ManagedChannel channel = store.connectWithTls(certificates, client);
             try (HttpClient http =
-                    HttpClient.newBuilder().sslContext(context(certificates, client)).build()) {
+                    HttpClient.newBuilder().sslContext(certificates.context(client)).build()) {
                 putAndGet(channel);
                 for (HttpClient.Version version :
                         List.of(HttpClient.Version.HTTP_1_1, HttpClient.Version.HTTP_2)) {
                     assertHttpFace(http, "https://127.0.0.1:" + store.clientPort, version);
                 }
-            } finally {
-                stop(channel);
             }
         }
     }
@@ -136,12 +112,12 @@ class ClientPortTest {
     @Test
     void theGatewayRefusesWhomACertificateWouldName() throws Exception {
         TestCertificates certificates = new TestCertificates(directory);
-        Identity server = certificates.issue("server");
         Identity client = certificates.issue("root");
-        try (RunningStore store = startWithTls(certificates, server)) {
-            ManagedChannel channel = channel(store, certificates, client);
+        try (RunningStore store =
+                RunningStore.startWithTls(directory, certificates, "--client-cert-auth")) {
+            ManagedChannel channel = store.connectWithTls(certificates, client);
             try (HttpClient http =
-                    HttpClient.newBuilder().sslContext(context(certificates, client)).build()) {
+                    HttpClient.newBuilder().sslContext(certificates.context(client)).build()) {
                 URI range = URI.create("https://127.0.0.1:" + store.clientPort + "/v3/kv/range");
                 HttpRequest.Builder call =
                         HttpRequest.newBuilder(range)
@@ -159,8 +135,6 @@ class ClientPortTest {
                                     "CommonName of client sending a request against gateway"
                                             + " will be ignored and not used as expected\n");
                 }
-            } finally {
-                stop(channel);
             }
         }
     }
@@ -171,50 +145,30 @@ class ClientPortTest {
         return http.send(call.version(version).build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private static void enableAuth(ManagedChannel channel) {
-        var auth = AuthGrpc.newBlockingStub(channel);
-        var _ =
-                auth.userAdd(
-                        AuthUserAddRequest.newBuilder().setName("root").setPassword("p").build());
-        var _ =
-                auth.userGrantRole(
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser("root")
-                                .setRole("root")
-                                .build());
-        var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
-    }
-
     @Test
     void onlyTheWriterWrites() throws Exception {
         TestCertificates certificates = new TestCertificates(directory);
-        Identity server = certificates.issue("server");
-        try (RunningStore store = startWithTls(certificates, server, "--writer-identity=gateway")) {
-            ManagedChannel writer = channel(store, certificates, certificates.issue("gateway"));
-            ManagedChannel reader = channel(store, certificates, certificates.issue("admin"));
-            try {
-                assertOnlyTheWriterWrites(writer, reader);
-            } finally {
-                stop(writer);
-                stop(reader);
-            }
+        try (RunningStore store = startWithSoleWriter(certificates)) {
+            ManagedChannel writer =
+                    store.connectWithTls(certificates, certificates.issue("gateway"));
+            ManagedChannel reader = store.connectWithTls(certificates, certificates.issue("admin"));
+            assertOnlyTheWriterWrites(writer, reader);
         }
     }
 
     @Test
     void onlyTheWriterWritesInProcess() throws Exception {
         TestCertificates certificates = new TestCertificates(directory);
-        Identity server = certificates.issue("server");
-        try (RunningStore store = startWithTls(certificates, server, "--writer-identity=gateway")) {
+        try (RunningStore store = startWithSoleWriter(certificates)) {
             ManagedChannel writer = store.inProcessChannel("gateway");
             ManagedChannel reader = store.inProcessChannel("admin");
-            try {
-                assertOnlyTheWriterWrites(writer, reader);
-            } finally {
-                stop(writer);
-                stop(reader);
-            }
+            assertOnlyTheWriterWrites(writer, reader);
         }
+    }
+
+    private RunningStore startWithSoleWriter(TestCertificates certificates) throws Exception {
+        return RunningStore.startWithTls(
+                directory, certificates, "--client-cert-auth", "--writer-identity=gateway");
     }
 
     private static void assertOnlyTheWriterWrites(ManagedChannel writer, ManagedChannel reader) {
@@ -237,11 +191,12 @@ class ClientPortTest {
                         .addRanges(KeyRange.newBuilder().setKey(get("a").getKey()));
         assertThat(history.changes(ofKey.build()).getChangesCount()).isEqualTo(1);
         assertThat(history.locate(LocateRequest.getDefaultInstance()).hasFound()).isTrue();
-        assertDenied(() -> keys.put(put("a", "2")));
+        assertDenied(() -> keys.put(putRequest("a", "2")));
         assertDenied(() ->
                 keys.txn(
                         TxnRequest.newBuilder()
-                                .addFailure(RequestOp.newBuilder().setRequestPut(put("a", "2")))
+                                .addFailure(
+                                        RequestOp.newBuilder().setRequestPut(putRequest("a", "2")))
                                 .build()));
         assertDenied(() ->
                 LeaseGrpc.newBlockingStub(reader)
@@ -249,29 +204,10 @@ class ClientPortTest {
         assertThat(keys.range(get("a")).getKvs(0).getValue().toStringUtf8()).isEqualTo("1");
     }
 
-    private RunningStore startWithTls(
-            TestCertificates certificates, Identity server, String... more) throws Exception {
-        String[] flags =
-                Stream.concat(
-                                Stream.of(
-                                        "--cert-file=" + server.certificate(),
-                                        "--key-file=" + server.key(),
-                                        "--trusted-ca-file=" + certificates.authority(),
-                                        "--client-cert-auth"),
-                                Stream.of(more))
-                        .toArray(String[]::new);
-        return RunningStore.start(directory, "https", flags);
-    }
-
     private static void putAndGet(ManagedChannel channel) {
         KVGrpc.KVBlockingStub keys = KVGrpc.newBlockingStub(channel);
-        Metadata wantsLeader = new Metadata();
-        wantsLeader.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
-        long revision =
-                keys.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(wantsLeader))
-                        .put(put("a", "1"))
-                        .getHeader()
-                        .getRevision();
+        var wantsLeader = KVGrpc.newBlockingStub(withHeader(channel, "hasleader", "true"));
+        long revision = wantsLeader.put(putRequest("a", "1")).getHeader().getRevision();
         RangeResponse found = keys.range(get("a"));
 
         assertThat(revision).as("the first write of a fresh store").isEqualTo(2);
@@ -296,7 +232,7 @@ class ClientPortTest {
     private static void assertStreamedInPieces(ManagedChannel channel) {
         KVGrpc.KVBlockingStub keys = KVGrpc.newBlockingStub(channel);
         for (int i = 0; i < 45; i++) {
-            keys.put(put("piece" + i, "v"));
+            keys.put(putRequest("piece" + i, "v"));
         }
         for (int limit : List.of(0, 1, 10, 30, 45, 99)) {
             RangeRequest range =
@@ -319,7 +255,7 @@ class ClientPortTest {
     private static void assertStreamedBySortTarget(ManagedChannel channel) {
         KVGrpc.KVBlockingStub keys = KVGrpc.newBlockingStub(channel);
         for (String key : List.of("s3", "s1", "s4", "s2", "s1")) {
-            keys.put(put(key, String.valueOf(key.hashCode() % 3).repeat(600_000)));
+            keys.put(putRequest(key, String.valueOf(key.hashCode() % 3).repeat(600_000)));
         }
         var all = get("s").toBuilder().setRangeEnd(ByteString.copyFromUtf8("t"));
         for (SortTarget target :
@@ -347,7 +283,7 @@ class ClientPortTest {
         var before = maintenance.hashKV(request).toBuilder().clearHeader().build();
 
         for (long later = 0; later < 2; later++) {
-            keys.put(put("a", "again"));
+            keys.put(putRequest("a", "again"));
             keys.compact(
                     CompactionRequest.newBuilder()
                             .setRevision(revision + later)
@@ -361,15 +297,10 @@ class ClientPortTest {
     /// A put takes the fast path, and a status gRPC's own.
     private static void assertLargeMetadataPasses(ManagedChannel channel) {
         for (int bytes : List.of(9_000, 70_000, 1_000_000)) {
-            Metadata metadata = new Metadata();
-            metadata.put(
-                    Metadata.Key.of("baggage", Metadata.ASCII_STRING_MARSHALLER),
-                    "a".repeat(bytes));
-            var large =
-                    ClientInterceptors.intercept(
-                            channel, MetadataUtils.newAttachHeadersInterceptor(metadata));
+            var large = withHeader(channel, "baggage", "a".repeat(bytes));
 
-            assertThat(KVGrpc.newBlockingStub(large).put(put("a", "1")).hasHeader()).isTrue();
+            assertThat(KVGrpc.newBlockingStub(large).put(putRequest("a", "1")).hasHeader())
+                    .isTrue();
             assertThat(
                             MaintenanceGrpc.newBlockingStub(large)
                                     .status(StatusRequest.getDefaultInstance())
@@ -384,7 +315,8 @@ class ClientPortTest {
         var keys = KVGrpc.newBlockingStub(channel);
         IntFunction<TxnRequest> nested =
                 depth -> {
-                    var operation = RequestOp.newBuilder().setRequestPut(put("a", "2")).build();
+                    var operation =
+                            RequestOp.newBuilder().setRequestPut(putRequest("a", "2")).build();
                     for (int i = 0; i < depth; i++) {
                         operation =
                                 RequestOp.newBuilder()
@@ -452,46 +384,6 @@ class ClientPortTest {
                         .timeout(Duration.ofMinutes(2))
                         .build();
         return http.send(request, HttpResponse.BodyHandlers.ofString());
-    }
-
-    static ManagedChannel channel(
-            RunningStore store, TestCertificates certificates, Identity client) throws Exception {
-        SslContext tls =
-                GrpcSslContexts.forClient()
-                        .trustManager(certificates.authority().toFile())
-                        .keyManager(client.certificate().toFile(), client.key().toFile())
-                        .build();
-        return NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                .sslContext(tls)
-                .build();
-    }
-
-    private static SSLContext context(TestCertificates certificates, Identity client)
-            throws Exception {
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        try (var file = Files.newInputStream(certificates.authority())) {
-            trusted.setCertificateEntry("authority", factory.generateCertificate(file));
-        }
-        TrustManagerFactory trust =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(certificates.keyManagers(client), trust.getTrustManagers(), null);
-        return context;
-    }
-
-    private static void stop(ManagedChannel channel) throws InterruptedException {
-        channel.shutdownNow();
-        channel.awaitTermination(5, TimeUnit.SECONDS);
-    }
-
-    private static PutRequest put(String key, String value) {
-        return PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key))
-                .setValue(ByteString.copyFromUtf8(value))
-                .build();
     }
 
     private static RangeRequest get(String key) {

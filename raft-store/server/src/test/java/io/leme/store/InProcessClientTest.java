@@ -33,28 +33,22 @@ class InProcessClientTest {
         BlockingQueue<Long> revisions = new LinkedBlockingQueue<>();
         try (RunningStore store = RunningStore.start(directory, "http")) {
             ManagedChannel channel = store.inProcessChannel("anybody");
-            try {
-                StreamObserver<WatchRequest> watch =
-                        WatchGrpc.newStub(channel).watch(new Recorder(revisions));
-                watch.onNext(
-                        WatchRequest.newBuilder()
-                                .setCreateRequest(
-                                        WatchCreateRequest.newBuilder()
-                                                .setKey(KEY)
-                                                .setStartRevision(1))
-                                .build());
-                KVGrpc.KVFutureStub keys = KVGrpc.newFutureStub(channel);
-                for (int i = 0; i < puts; i++) {
-                    var _ = keys.put(PUT);
-                }
-
-                for (long expected = 2; expected < 2 + puts; expected++) {
-                    assertThat(revisions.poll(1, TimeUnit.MINUTES)).isEqualTo(expected);
-                }
-                watch.onCompleted();
-            } finally {
-                channel.shutdownNow();
+            StreamObserver<WatchRequest> watch =
+                    WatchGrpc.newStub(channel).watch(new Recorder(revisions));
+            watch.onNext(
+                    WatchRequest.newBuilder()
+                            .setCreateRequest(
+                                    WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(1))
+                            .build());
+            KVGrpc.KVFutureStub keys = KVGrpc.newFutureStub(channel);
+            for (int i = 0; i < puts; i++) {
+                var _ = keys.put(PUT);
             }
+
+            for (long expected = 2; expected < 2 + puts; expected++) {
+                assertThat(revisions.poll(1, TimeUnit.MINUTES)).isEqualTo(expected);
+            }
+            watch.onCompleted();
         }
     }
 

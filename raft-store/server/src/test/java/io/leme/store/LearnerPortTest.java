@@ -3,7 +3,6 @@ package io.leme.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
 import io.leme.wire.rpc.ClusterGrpc;
@@ -15,7 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,13 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 class LearnerPortTest {
     private static final String REFUSED = "etcdserver: rpc not supported for learner";
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    @AutoClose private final HttpClient http = HttpClient.newHttpClient();
     @TempDir private Path directory;
-
-    @AfterEach
-    void close() {
-        http.close();
-    }
 
     @Test
     void aLearnerKnowsThatItIsOneAndServesNoMoreInJsonThanItMay() throws Exception {
@@ -70,21 +64,14 @@ class LearnerPortTest {
     }
 
     private static void addLearner(RunningStore asked, String peer) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", asked.clientPort)
-                        .usePlaintext()
-                        .build();
-        try {
-            var _ =
-                    ClusterGrpc.newBlockingStub(channel)
-                            .memberAdd(
-                                    MemberAddRequest.newBuilder()
-                                            .addPeerURLs(peer)
-                                            .setIsLearner(true)
-                                            .build());
-        } finally {
-            channel.shutdownNow();
-        }
+        ManagedChannel channel = asked.connect();
+        var _ =
+                ClusterGrpc.newBlockingStub(channel)
+                        .memberAdd(
+                                MemberAddRequest.newBuilder()
+                                        .addPeerURLs(peer)
+                                        .setIsLearner(true)
+                                        .build());
     }
 
     private String post(RunningStore store, String method, String json) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
 import io.leme.fixtures.SourceTree;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
@@ -24,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,16 +39,11 @@ class MetricsPageTest {
             "{grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} ";
 
     @TempDir private static Path directory;
-    private static RunningStore store;
+    @AutoClose private static RunningStore store;
 
     @BeforeAll
     static void start() throws Exception {
         store = RunningStore.start(directory, "http", "--metrics=extensive");
-    }
-
-    @AfterAll
-    static void stop() {
-        store.close();
     }
 
     @Test
@@ -66,10 +60,7 @@ class MetricsPageTest {
 
     @Test
     void whatWasDoneIsCounted() throws Exception {
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .build();
+        ManagedChannel channel = store.connect();
         try {
             work(channel);
         } finally {
@@ -98,10 +89,7 @@ class MetricsPageTest {
         String watch =
                 "grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\","
                         + "grpc_type=\"bidi_stream\"} ";
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .build();
+        ManagedChannel channel = store.connect();
         try {
             var call = WatchGrpc.newBlockingV2Stub(channel).watch();
             var create = WatchCreateRequest.newBuilder().setKey(KEY);

@@ -1,5 +1,9 @@
 package io.leme.store;
 
+import static io.leme.store.StoreCalls.addUser;
+import static io.leme.store.StoreCalls.enableAuth;
+import static io.leme.store.StoreCalls.grantRole;
+import static io.leme.store.StoreCalls.logIn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -8,7 +12,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
@@ -19,9 +22,6 @@ import io.leme.wire.rpc.AuthEnableRequest;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthStatusRequest;
 import io.leme.wire.rpc.AuthStatusResponse;
-import io.leme.wire.rpc.AuthUserAddRequest;
-import io.leme.wire.rpc.AuthUserGrantRoleRequest;
-import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.DowngradeRequest;
 import io.leme.wire.rpc.DowngradeRequest.DowngradeAction;
 import io.leme.wire.rpc.HashKVRequest;
@@ -37,7 +37,7 @@ import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.PutRequest;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,22 +49,13 @@ import org.junit.jupiter.api.io.TempDir;
 class NewerCallsTest {
     @TempDir Path directory;
 
-    private RunningStore store;
+    @AutoClose private RunningStore store;
     private ManagedChannel channel;
 
     @BeforeEach
     void start() throws Exception {
         store = RunningStore.start(directory, "http");
-        channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .build();
-    }
-
-    @AfterEach
-    void stop() {
-        channel.shutdownNow();
-        store.close();
+        channel = store.connect();
     }
 
     @Test
@@ -75,9 +66,9 @@ class NewerCallsTest {
         assertThat(first.getAuthRevision()).isEqualTo(1);
         assertThat(first.getHeader().getRevision()).isEqualTo(1);
 
-        addUser(auth, "root");
-        addUser(auth, "guest");
-        makeRoot(auth);
+        addUser(channel, "root");
+        addUser(channel, "guest");
+        grantRole(channel, "root", "root");
         assertThat(status(auth).getAuthRevision()).isEqualTo(4);
 
         var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
@@ -90,11 +81,8 @@ class NewerCallsTest {
 
     @Test
     void alarmsAreForUsersToSeeAndForRootToChange() {
-        var auth = AuthGrpc.newBlockingStub(channel);
-        addUser(auth, "root");
-        addUser(auth, "guest");
-        makeRoot(auth);
-        var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
+        addUser(channel, "guest");
+        enableAuth(channel);
         var nobody = MaintenanceGrpc.newBlockingStub(channel);
         var guest = as("guest", nobody);
         var root = as("root", nobody);
@@ -115,17 +103,14 @@ class NewerCallsTest {
 
     @Test
     void leasesAreForUsersAndRenewedByWhoMayWriteTheirKeys() {
-        var auth = AuthGrpc.newBlockingStub(channel);
-        addUser(auth, "root");
-        addUser(auth, "guest");
-        makeRoot(auth);
+        addUser(channel, "guest");
         var nobody = LeaseGrpc.newBlockingStub(channel);
         var grant = LeaseGrantRequest.newBuilder().setTTL(600);
         long empty = nobody.leaseGrant(grant.build()).getID();
         long used = nobody.leaseGrant(grant.build()).getID();
         var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).setLease(used);
         var _ = KVGrpc.newBlockingStub(channel).put(put.build());
-        var _ = auth.authEnable(AuthEnableRequest.getDefaultInstance());
+        enableAuth(channel);
 
         var revoke = LeaseRevokeRequest.newBuilder().setID(empty).build();
         var look = LeaseTimeToLiveRequest.newBuilder().setID(empty).build();
@@ -230,23 +215,10 @@ class NewerCallsTest {
         return auth.authStatus(AuthStatusRequest.getDefaultInstance());
     }
 
-    private static void addUser(AuthGrpc.AuthBlockingStub auth, String name) {
-        var _ =
-                auth.userAdd(
-                        AuthUserAddRequest.newBuilder().setName(name).setPassword("p").build());
-    }
-
-    private static void makeRoot(AuthGrpc.AuthBlockingStub auth) {
-        var grant = AuthUserGrantRoleRequest.newBuilder().setUser("root").setRole("root");
-        var _ = auth.userGrantRole(grant.build());
-    }
-
     private <S extends AbstractStub<S>> S as(String name, S caller) {
-        var login = AuthenticateRequest.newBuilder().setName(name).setPassword("p").build();
         var metadata = new Metadata();
         metadata.put(
-                Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
-                AuthGrpc.newBlockingStub(channel).authenticate(login).getToken());
+                Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), logIn(channel, name));
         return caller.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(metadata));
     }
 

@@ -11,7 +11,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.stub.ClientCalls;
-import io.leme.store.TestCertificates.Identity;
 import io.leme.wire.rpc.AlarmRequest;
 import io.leme.wire.rpc.AlarmRequest.AlarmAction;
 import io.leme.wire.rpc.AlarmType;
@@ -25,7 +24,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,32 +38,21 @@ class OperatorIdentityTest {
                     + " of gateway may write; that of operator may maintain the cluster";
 
     @TempDir static Path directory;
-    private static RunningStore store;
+    @AutoClose private static RunningStore store;
     private static ManagedChannel operator;
     private static ManagedChannel reader;
 
     @BeforeAll
     static void start() throws Exception {
         var certificates = new TestCertificates(directory);
-        Identity server = certificates.issue("server");
         store =
-                RunningStore.start(
+                RunningStore.startWithTls(
                         directory,
-                        "https",
-                        "--cert-file=" + server.certificate(),
-                        "--key-file=" + server.key(),
-                        "--trusted-ca-file=" + certificates.authority(),
+                        certificates,
                         "--writer-identity=gateway",
                         "--operator-identity=operator");
-        operator = ClientPortTest.channel(store, certificates, certificates.issue("operator"));
-        reader = ClientPortTest.channel(store, certificates, certificates.issue("reader"));
-    }
-
-    @AfterAll
-    static void stop() {
-        operator.shutdownNow();
-        reader.shutdownNow();
-        store.close();
+        operator = store.connectWithTls(certificates, certificates.issue("operator"));
+        reader = store.connectWithTls(certificates, certificates.issue("reader"));
     }
 
     @Test

@@ -22,6 +22,7 @@ import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettings.Timing;
 import io.leme.store.ratis.config.RatisSettingsFixture;
 import io.leme.store.server.ApplyEventDispatcher;
+import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -29,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,7 +84,7 @@ class RocksCheckpointTest {
         eventually(
                 "the log is purged",
                 () -> members.stream().noneMatch(each -> reachesBack(each.member())));
-        delete(directory.resolve("member" + away.member()));
+        DurableFiles.deleteTree(directory.resolve("member" + away.member()));
         Running back = start(away.member());
         members.add(back);
         put(10);
@@ -176,14 +176,6 @@ class RocksCheckpointTest {
                     .anyMatch(name -> name.startsWith("log_0-") || name.endsWith("_0"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static void delete(Path root) throws IOException {
-        try (Stream<Path> paths = Files.walk(root)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
         }
     }
 }

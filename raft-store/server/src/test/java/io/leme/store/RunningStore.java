@@ -1,8 +1,12 @@
 package io.leme.store;
 
 import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.netty.NettyChannelBuilder;
 import io.leme.fixtures.FreePorts;
+import io.leme.store.TestCertificates.Identity;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
 import java.io.IOException;
@@ -14,14 +18,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-/// A single member in this process, on ports that were free.
+/// A single member in this process, on ports that were free. Closing it shuts down the channels
+/// that it has opened.
 public final class RunningStore implements AutoCloseable {
     public final int clientPort;
     private final StoreServer server;
     private final AtomicReference<String> halted = new AtomicReference<>();
+    private final List<ManagedChannel> channels = new CopyOnWriteArrayList<>();
 
     private RunningStore(int clientPort, StoreSettings settings) throws IOException {
         this.clientPort = clientPort;
@@ -51,10 +58,51 @@ public final class RunningStore implements AutoCloseable {
         return store;
     }
 
+    /// With a server certificate from `certificates`, whose authority it also trusts for clients.
+    static RunningStore startWithTls(Path directory, TestCertificates certificates, String... more)
+            throws Exception {
+        Identity server = certificates.issue("server");
+        List<String> flags = new ArrayList<>();
+        flags.add("--cert-file=" + server.certificate());
+        flags.add("--key-file=" + server.key());
+        flags.add("--trusted-ca-file=" + certificates.authority());
+        flags.addAll(List.of(more));
+        return start(directory, "https", flags.toArray(String[]::new));
+    }
+
+    /// A new channel to the client port, without TLS.
+    public ManagedChannel connect() {
+        return open(plaintext());
+    }
+
+    ManagedChannel connectWithUserAgent(String userAgent) {
+        return open(plaintext().userAgent(userAgent));
+    }
+
+    ManagedChannel connectWithTls(TestCertificates certificates, Identity client)
+            throws IOException {
+        var tls =
+                TlsChannelCredentials.newBuilder()
+                        .keyManager(client.certificate().toFile(), client.key().toFile())
+                        .trustManager(certificates.authority().toFile())
+                        .build();
+        return open(NettyChannelBuilder.forAddress("127.0.0.1", clientPort, tls));
+    }
+
     /// A channel without a network, whose calls have the identity `commonName`.
     public ManagedChannel inProcessChannel(String commonName) {
         String endpoint = server.openInProcess(commonName);
-        return InProcessChannelBuilder.forName(endpoint.substring("in-process:".length())).build();
+        return open(InProcessChannelBuilder.forName(endpoint.substring("in-process:".length())));
+    }
+
+    private NettyChannelBuilder plaintext() {
+        return NettyChannelBuilder.forAddress("127.0.0.1", clientPort).usePlaintext();
+    }
+
+    private ManagedChannel open(ManagedChannelBuilder<?> builder) {
+        ManagedChannel channel = builder.build();
+        channels.add(channel);
+        return channel;
     }
 
     /// The body of what the client port answers without TLS.
@@ -70,6 +118,7 @@ public final class RunningStore implements AutoCloseable {
 
     @Override
     public void close() {
+        channels.forEach(ManagedChannel::shutdownNow);
         server.close();
         if (halted.get() != null) {
             throw new AssertionError("the member halted: " + halted.get());

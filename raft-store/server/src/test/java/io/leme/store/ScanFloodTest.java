@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.TxnRequest;
@@ -30,36 +29,24 @@ class ScanFloodTest {
     void otherReadsOvertakeAFloodOfScansAndTopNamesItsClient(@TempDir Path directory)
             throws Exception {
         try (var store = RunningStore.start(directory, "http", "--unsafe-no-fsync")) {
-            ManagedChannel heavy = connect(store, "heavy");
-            ManagedChannel quiet = connect(store, "quiet");
-            try {
-                fill(heavy);
-                assertThat(heldBack(quiet)).isEmpty();
-                var flood =
-                        Stream.generate(() -> KVGrpc.newFutureStub(heavy).range(SCAN))
-                                .limit(3000)
-                                .toList();
+            ManagedChannel heavy = store.connectWithUserAgent("heavy");
+            ManagedChannel quiet = store.connectWithUserAgent("quiet");
+            fill(heavy);
+            assertThat(heldBack(quiet)).isEmpty();
+            var flood =
+                    Stream.generate(() -> KVGrpc.newFutureStub(heavy).range(SCAN))
+                            .limit(3000)
+                            .toList();
 
-                assertThat(
-                                KVGrpc.newBlockingStub(heavy)
-                                        .range(range("k/0001", "k/0002").build())
-                                        .getCount())
-                        .isEqualTo(10);
-                assertThat(KVGrpc.newBlockingStub(quiet).range(SCAN).getCount()).isEqualTo(40_000);
-                assertThat(flood.get(2900)).isNotDone();
-                assertEventually(() -> assertThat(heldBack(quiet)).contains("heavy"));
-            } finally {
-                heavy.shutdownNow();
-                quiet.shutdownNow();
-            }
+            assertThat(
+                            KVGrpc.newBlockingStub(heavy)
+                                    .range(range("k/0001", "k/0002").build())
+                                    .getCount())
+                    .isEqualTo(10);
+            assertThat(KVGrpc.newBlockingStub(quiet).range(SCAN).getCount()).isEqualTo(40_000);
+            assertThat(flood.get(2900)).isNotDone();
+            assertEventually(() -> assertThat(heldBack(quiet)).contains("heavy"));
         }
-    }
-
-    private static ManagedChannel connect(RunningStore store, String name) {
-        return ManagedChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                .usePlaintext()
-                .userAgent(name)
-                .build();
     }
 
     private static void fill(Channel channel) {

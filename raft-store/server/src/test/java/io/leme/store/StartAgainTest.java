@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.ResponseHeader;
@@ -44,15 +43,8 @@ class StartAgainTest {
     }
 
     private static ResponseHeader put(RunningStore store) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .build();
-        try {
-            var put = PutRequest.newBuilder().setKey(KEY).build();
-            return KVGrpc.newBlockingStub(channel).put(put).getHeader();
-        } finally {
-            channel.shutdownNow();
-        }
+        ManagedChannel channel = store.connect();
+        var put = PutRequest.newBuilder().setKey(KEY).build();
+        return KVGrpc.newBlockingStub(channel).put(put).getHeader();
     }
 }

@@ -1,6 +1,8 @@
 package io.leme.store;
 
 import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.store.StoreCalls.logIn;
+import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -12,13 +14,9 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.stub.MetadataUtils;
 import io.leme.wire.history.Author;
-import io.leme.wire.rpc.AuthGrpc;
-import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
@@ -37,7 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,17 +47,13 @@ import org.junit.jupiter.api.io.TempDir;
 class TopPortTest {
     private static final String KILOBYTE = "x".repeat(1000);
     private static final Map<String, Channel> USERS = new HashMap<>();
-    private static RunningStore store;
+    @AutoClose private static RunningStore store;
     private static ManagedChannel nobody;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         store = RunningStore.start(directory, "http", "--unsafe-no-fsync");
-        nobody =
-                ManagedChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .userAgent("probe/1")
-                        .build();
+        nobody = store.connectWithUserAgent("probe/1");
         """
         UserAdd {name:root,password:p}
         UserAdd {name:guest,password:p}
@@ -76,12 +70,6 @@ class TopPortTest {
                 .lines()
                 .map(line -> line.split(" ", 2))
                 .forEach(words -> call(nobody, words[0], words[1]));
-    }
-
-    @AfterAll
-    static void stop() {
-        nobody.shutdownNow();
-        store.close();
     }
 
     @Test
@@ -134,17 +122,16 @@ class TopPortTest {
 
     @Test
     void anAuthorThatIsPassedOnIsShownWithWhoPassedIt() {
-        var headers = new Metadata();
-        headers.put(
-                Metadata.Key.of("leme-author-bin", Metadata.BINARY_BYTE_MARSHALLER),
+        var author = Metadata.Key.of("leme-author-bin", Metadata.BINARY_BYTE_MARSHALLER);
+        byte[] claimed =
                 Author.newBuilder()
                         .setUser("bob")
                         .setClient("kubectl/1 (linux)")
                         .build()
-                        .toByteArray());
+                        .toByteArray();
         assertEventually(() -> {
             top("root", "/p/");
-            call(with(as("root"), headers), "Put", "{key:</p/1>}");
+            call(withHeader(as("root"), author, claimed), "Put", "{key:</p/1>}");
 
             assertThat(clients(top("root", "/p/").getWrites()))
                     .containsExactly(client("bob", "kubectl/1", "root"));
@@ -207,8 +194,7 @@ class TopPortTest {
 
     @Test
     void aClientOfTheJsonGatewayIsNamedAlsoBehindALock() {
-        var login = AuthenticateRequest.newBuilder().setName("root").setPassword("p").build();
-        String token = AuthGrpc.newBlockingStub(nobody).authenticate(login).getToken();
+        String token = logIn(nobody, "root");
         assertEventually(() -> {
             top("root", "");
             post(token, "kv/put", "{'key':'L2ov'}");
@@ -224,13 +210,11 @@ class TopPortTest {
 
     @Test
     void aClientOfThePortCannotClaimAnotherOrigin() {
-        var headers = new Metadata();
-        headers.put(
-                Metadata.Key.of("leme-origin-bin", Metadata.BINARY_BYTE_MARSHALLER),
-                client("bob", "other/1", "ann").toByteArray());
+        var origin = Metadata.Key.of("leme-origin-bin", Metadata.BINARY_BYTE_MARSHALLER);
+        byte[] claimed = client("bob", "other/1", "ann").toByteArray();
         assertEventually(() -> {
             top("root", "");
-            call(with(as("root"), headers), "Put", "{key:</o/1>}");
+            call(withHeader(as("root"), origin, claimed), "Put", "{key:</o/1>}");
 
             assertThat(writesOf(client("root", "probe/1", ""))).contains("/o/");
         });
@@ -326,22 +310,7 @@ class TopPortTest {
     }
 
     private static Channel as(String user) {
-        return USERS.computeIfAbsent(
-                user,
-                _ -> {
-                    var login =
-                            AuthenticateRequest.newBuilder().setName(user).setPassword("p").build();
-                    var headers = new Metadata();
-                    headers.put(
-                            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
-                            AuthGrpc.newBlockingStub(nobody).authenticate(login).getToken());
-                    return with(nobody, headers);
-                });
-    }
-
-    private static Channel with(Channel channel, Metadata headers) {
-        return ClientInterceptors.intercept(
-                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+        return USERS.computeIfAbsent(user, _ -> withHeader(nobody, "token", logIn(nobody, user)));
     }
 
     private static ByteString utf8(String text) {

@@ -1,5 +1,6 @@
 package io.leme.store;
 
+import static io.leme.store.StoreCalls.putRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -7,13 +8,11 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Server;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.leme.fixtures.Eventually;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceResponse;
 import io.opentelemetry.proto.collector.trace.v1.TraceServiceGrpc;
@@ -116,21 +115,11 @@ class TracesTest {
     }
 
     private static void put(RunningStore store, String key, Metadata metadata) {
-        ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .build();
-        try {
-            var _ =
-                    KVGrpc.newBlockingStub(channel)
-                            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(metadata))
-                            .put(
-                                    PutRequest.newBuilder()
-                                            .setKey(ByteString.copyFromUtf8(key))
-                                            .build());
-        } finally {
-            channel.shutdownNow();
-        }
+        ManagedChannel channel = store.connect();
+        var _ =
+                KVGrpc.newBlockingStub(channel)
+                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(metadata))
+                        .put(putRequest(key, ""));
     }
 
     private static Metadata tracedBy(String trace) {

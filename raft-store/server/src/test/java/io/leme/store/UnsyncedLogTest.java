@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
@@ -46,7 +45,7 @@ class UnsyncedLogTest {
     /// @return the syncs of files of the log meanwhile
     private List<RecordedEvent> syncsWhilePutting(RunningStore store) throws IOException {
         Path file = directory.resolve("syncs.jfr");
-        ManagedChannel channel = channel(store);
+        ManagedChannel channel = store.connect();
         try (Recording recording = new Recording()) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
@@ -56,8 +55,6 @@ class UnsyncedLogTest {
             }
             recording.stop();
             recording.dump(file);
-        } finally {
-            channel.shutdownNow();
         }
         return RecordingFile.readAllEvents(file).stream()
                 .filter(sync -> String.valueOf(sync.getString("path")).contains("log_"))
@@ -65,20 +62,12 @@ class UnsyncedLogTest {
     }
 
     private static long keys(RunningStore store) {
-        ManagedChannel channel = channel(store);
-        try {
-            var all =
-                    RangeRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("key"))
-                            .setRangeEnd(ByteString.copyFromUtf8("kez"));
-            RangeResponse found = KVGrpc.newBlockingStub(channel).range(all.build());
-            return found.getCount();
-        } finally {
-            channel.shutdownNow();
-        }
-    }
-
-    private static ManagedChannel channel(RunningStore store) {
-        return NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort).usePlaintext().build();
+        ManagedChannel channel = store.connect();
+        var all =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("key"))
+                        .setRangeEnd(ByteString.copyFromUtf8("kez"));
+        RangeResponse found = KVGrpc.newBlockingStub(channel).range(all.build());
+        return found.getCount();
     }
 }

@@ -1,12 +1,9 @@
 package io.leme.store;
 
+import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
-import io.leme.store.TestCertificates.Identity;
 import io.leme.store.auth.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,7 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,20 +55,12 @@ class UserRightsTest {
             Set.of("LeaseGrant", "MemberList", "Status", "Locate");
     private static final Map<String, ManagedChannel> CHANNELS = new HashMap<>();
 
-    private static RunningStore store;
+    @AutoClose private static RunningStore store;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         TestCertificates certificates = new TestCertificates(directory);
-        Identity server = certificates.issue("server");
-        store =
-                RunningStore.start(
-                        directory,
-                        "https",
-                        "--cert-file=" + server.certificate(),
-                        "--key-file=" + server.key(),
-                        "--trusted-ca-file=" + certificates.authority(),
-                        "--client-cert-auth");
+        store = RunningStore.startWithTls(directory, certificates, "--client-cert-auth");
         """
         UserAdd {name:root,password:p}
         UserAdd {name:guest,password:p}
@@ -94,14 +83,6 @@ class UserRightsTest {
                 .lines()
                 .map(line -> line.split(" ", 2))
                 .forEach(words -> asRoot(words[0], words[1]));
-    }
-
-    @AfterAll
-    static void stop() {
-        CHANNELS.values().forEach(ManagedChannel::shutdownNow);
-        if (store != null) {
-            store.close();
-        }
     }
 
     /// A refused watcher is told so in a response. As in etcd 3.7, anybody may ask whether
@@ -223,12 +204,7 @@ class UserRightsTest {
 
     /// A grpc-gateway, whose certificate names nobody although it is root's.
     private static JsonCaller nobody() {
-        var metadata = new Metadata();
-        metadata.put(
-                Metadata.Key.of("grpcgateway-accept", Metadata.ASCII_STRING_MARSHALLER), "*/*");
-        return new JsonCaller(
-                ClientInterceptors.intercept(
-                        as("root").channel(), MetadataUtils.newAttachHeadersInterceptor(metadata)));
+        return new JsonCaller(withHeader(as("root").channel(), "grpcgateway-accept", "*/*"));
     }
 
     private static String login(String user, String password) {

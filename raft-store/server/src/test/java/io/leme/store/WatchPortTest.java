@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.leme.fixtures.Promised;
@@ -26,7 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.InstanceOfAssertFactories;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,23 +40,13 @@ class WatchPortTest {
     private static final long PATIENCE_SECONDS = 60;
 
     @TempDir Path directory;
-    private RunningStore store;
+    @AutoClose private RunningStore store;
     private ManagedChannel channel;
 
     @BeforeEach
     void start() throws Exception {
         store = RunningStore.start(directory, "http", "--max-storage-format=2");
-        channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .build();
-    }
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        channel.shutdownNow();
-        channel.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        store.close();
+        channel = store.connect();
     }
 
     @Test

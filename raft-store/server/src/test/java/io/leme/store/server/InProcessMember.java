@@ -1,5 +1,7 @@
 package io.leme.store.server;
 
+import static io.leme.store.StoreCalls.putRequest;
+
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -86,8 +88,7 @@ final class InProcessMember implements AutoCloseable {
     }
 
     void put(String key) {
-        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        var _ = whenAvailable(() -> KVGrpc.newBlockingStub(channel).put(put));
+        var _ = whenAvailable(() -> KVGrpc.newBlockingStub(channel).put(putRequest(key, "")));
     }
 
     /// Writes a value of so many bytes, and returns the size of the one that is read back.

@@ -1,10 +1,10 @@
 package io.leme.store.server;
 
 import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.store.StoreCalls.putRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.leme.fixtures.SourceTree;
 import io.leme.store.MetricNames;
@@ -25,7 +25,6 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,15 +164,6 @@ final class MemberArchiveTest {
 
     private static void put(RunningStore store) {
         ManagedChannel channel = store.inProcessChannel("test");
-        try {
-            var _ =
-                    KVGrpc.newBlockingStub(channel)
-                            .put(
-                                    PutRequest.newBuilder()
-                                            .setKey(ByteString.copyFromUtf8("key"))
-                                            .build());
-        } finally {
-            channel.shutdownNow();
-        }
+        var _ = KVGrpc.newBlockingStub(channel).put(putRequest("key", ""));
     }
 }

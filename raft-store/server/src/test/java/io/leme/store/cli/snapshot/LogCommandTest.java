@@ -1,14 +1,13 @@
 package io.leme.store.cli.snapshot;
 
+import static io.leme.store.StoreCalls.putRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.leme.common.cli.StoreCommands;
 import io.leme.store.RunningStore;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -27,9 +26,8 @@ class LogCommandTest {
     void theLogOfAMemberThatRunsIsPrinted() throws Exception {
         try (RunningStore store = RunningStore.start(directory, "http")) {
             ManagedChannel channel = store.inProcessChannel("test");
-            var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
+            var put = putRequest("k", "");
             var _ = KVGrpc.newBlockingStub(channel).put(put);
-            channel.shutdownNow();
             String member = directory.resolve("member").toString();
 
             Printed all = run(member);

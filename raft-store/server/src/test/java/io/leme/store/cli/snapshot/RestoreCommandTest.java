@@ -1,5 +1,6 @@
 package io.leme.store.cli.snapshot;
 
+import static io.leme.store.StoreCalls.putRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,7 +15,6 @@ import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseRevokeRequest;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.TxnRequest;
 import java.io.ByteArrayInputStream;
@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ final class RestoreCommandTest {
 
     @TempDir private static Path directory;
     private static ArchiveFolder folder;
-    private static RunningStore store;
+    @AutoClose private static RunningStore store;
 
     private static ManagedChannel channel;
 
@@ -88,14 +88,6 @@ final class RestoreCommandTest {
                 .contains("to revision " + (revision + 1), "the archive is whole");
     }
 
-    @AfterAll
-    static void stop() {
-        if (store != null) {
-            channel.shutdownNow();
-            store.close();
-        }
-    }
-
     @Test
     void aRestoredDirectoryStartsAtThatRevision(@TempDir Path other) throws Exception {
         String output =
@@ -112,7 +104,6 @@ final class RestoreCommandTest {
         try (var restored = RunningStore.start(other, "http", "--unsafe-no-fsync")) {
             ManagedChannel client = restored.inProcessChannel("test");
             var all = KVGrpc.newBlockingStub(client).range(prefix("").setCountOnly(true).build());
-            client.shutdownNow();
             assertThat(all.getHeader().getRevision()).isEqualTo(revision);
             assertThat(all.getCount()).isEqualTo(MANY + 10);
         }
@@ -311,13 +302,7 @@ final class RestoreCommandTest {
     }
 
     private static void put(String key, String value, long lease) {
-        var _ =
-                kv().put(
-                                PutRequest.newBuilder()
-                                        .setKey(bytes(key))
-                                        .setValue(bytes(value))
-                                        .setLease(lease)
-                                        .build());
+        var _ = kv().put(putRequest(key, value, lease));
     }
 
     private static void revoke(long lease) {

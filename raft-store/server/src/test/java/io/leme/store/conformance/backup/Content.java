@@ -1,5 +1,7 @@
 package io.leme.store.conformance.backup;
 
+import static io.leme.store.StoreCalls.putRequest;
+
 import com.google.protobuf.ByteString;
 import io.leme.store.conformance.process.Member;
 import io.leme.wire.kv.KeyValue;
@@ -12,7 +14,6 @@ import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseLeasesRequest;
 import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import java.util.List;
 
@@ -54,13 +55,7 @@ final class Content {
     }
 
     void put(String key, String value, long lease) {
-        var put =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFromUtf8(value))
-                        .setLease(lease)
-                        .build();
-        member.client().call(KVGrpc.getPutMethod(), put).orFail();
+        member.client().call(KVGrpc.getPutMethod(), putRequest(key, value, lease)).orFail();
     }
 
     private void delete(String key) {

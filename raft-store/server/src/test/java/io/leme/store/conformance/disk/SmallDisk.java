@@ -3,8 +3,8 @@ package io.leme.store.conformance.disk;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.leme.fixtures.Programs;
-import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.Tool;
+import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ record SmallDisk(Path root) implements AutoCloseable {
         Tool.run("mkfs.ext4", "-q", "-b4096", image, megabytes + "M").orFail();
         boolean mounted = Tool.run("mount", "-o", "loop", image, root.toString()).exitCode() == 0;
         if (!mounted) {
-            Cluster.remove(directory);
+            DurableFiles.deleteTree(directory);
         }
         assumeTrue(mounted, "disk images cannot be mounted without root and loop");
         return new SmallDisk(root);
@@ -30,6 +30,6 @@ record SmallDisk(Path root) implements AutoCloseable {
     @Override
     public void close() {
         Tool.run("umount", "--lazy", root.toString()).orFail();
-        Cluster.remove(root.getParent());
+        DurableFiles.deleteTree(root.getParent());
     }
 }

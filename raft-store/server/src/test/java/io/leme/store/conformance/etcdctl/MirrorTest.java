@@ -1,5 +1,6 @@
 package io.leme.store.conformance.etcdctl;
 
+import static io.leme.store.StoreCalls.putRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +13,6 @@ import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -104,12 +104,7 @@ class MirrorTest {
     }
 
     private static void put(Member member, String key, String value) {
-        var put =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFromUtf8(value))
-                        .build();
-        member.client().call(KVGrpc.getPutMethod(), put).orFail();
+        member.client().call(KVGrpc.getPutMethod(), putRequest(key, value)).orFail();
     }
 
     private static void delete(Member member, String key) {

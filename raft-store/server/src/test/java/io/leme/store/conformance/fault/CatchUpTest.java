@@ -6,6 +6,7 @@ import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
+import io.leme.store.storage.files.DurableFiles;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +29,7 @@ class CatchUpTest {
                 writers.awaitWrites(WRITES);
             }
             emptied.kill();
-            Cluster.remove(emptied.settings().directory());
+            DurableFiles.deleteTree(emptied.settings().directory());
             emptied.start();
             assertThat(emptied.awaitEnd(BOUND)).isNotZero();
             assertThat(emptied.logTail()).contains("has already been bootstrapped");

@@ -1,10 +1,11 @@
 package io.leme.store.conformance.fault;
 
+import static io.leme.store.StoreCalls.putRequest;
+
 import com.google.protobuf.ByteString;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Member;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
@@ -15,12 +16,7 @@ final class Puts {
     private Puts() {}
 
     static Answer<PutResponse> put(Member member, String key, String value, Duration deadline) {
-        var request =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setValue(ByteString.copyFromUtf8(value))
-                        .build();
-        return member.client().call(KVGrpc.getPutMethod(), request, deadline);
+        return member.client().call(KVGrpc.getPutMethod(), putRequest(key, value), deadline);
     }
 
     /// Puts, and again if the leader changes meanwhile.

@@ -2,6 +2,7 @@ package io.leme.store.conformance.follow;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.store.StoreCalls.putRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +31,6 @@ import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;
 import io.leme.wire.rpc.LeaseKeepAliveResponse;
 import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
@@ -132,13 +132,7 @@ final class Site implements AutoCloseable {
     }
 
     Answer<PutResponse> tryPut(String key, String value, long lease) {
-        return call(
-                KVGrpc.getPutMethod(),
-                PutRequest.newBuilder()
-                        .setKey(bytes(key))
-                        .setValue(bytes(value))
-                        .setLease(lease)
-                        .build());
+        return call(KVGrpc.getPutMethod(), putRequest(key, value, lease));
     }
 
     long put(String key, String value) {

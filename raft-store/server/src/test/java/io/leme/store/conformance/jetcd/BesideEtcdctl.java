@@ -1,5 +1,7 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.bytes;
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,12 +20,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two programs of different make share three members: what one does, the other sees and respects.
 abstract class BesideEtcdctl {
-    private static final Duration BOUND = Duration.ofMinutes(2);
     private static final int WRITES = 8;
     private static final int TURNS = 3;
 
@@ -68,7 +67,7 @@ abstract class BesideEtcdctl {
         try (var watching =
                 jetcd.getWatchClient()
                         .watch(
-                                Endpoints.bytes("keys/"),
+                                bytes("keys/"),
                                 option,
                                 response -> seen.addAll(response.getEvents()))) {
             var other = CompletableFuture.supplyAsync(this::workOfEtcdctl);
@@ -97,15 +96,12 @@ abstract class BesideEtcdctl {
     private long workOfJetcd() {
         long lease = join(jetcd.getLeaseClient().grant(SECONDS)).getID();
         var leased = PutOption.builder().withLeaseId(lease).build();
-        join(
-                jetcd.getKVClient()
-                        .put(Endpoints.bytes("keys/leased-jetcd"), Endpoints.bytes("v"), leased));
+        join(jetcd.getKVClient().put(bytes("keys/leased-jetcd"), bytes("v"), leased));
         for (int i = 0; i < WRITES; i++) {
             put("keys/jetcd", "jetcd " + i);
             put("keys/shared", "jetcd " + i);
             if (i < TURNS) {
-                var key =
-                        join(jetcd.getLockClient().lock(Endpoints.bytes("mutex"), lease)).getKey();
+                var key = join(jetcd.getLockClient().lock(bytes("mutex"), lease)).getKey();
                 put("keys/counter", String.valueOf(Integer.parseInt(get("keys/counter")) + 1));
                 join(jetcd.getLockClient().unlock(key));
             }
@@ -144,7 +140,7 @@ abstract class BesideEtcdctl {
                 .contains("granted with TTL(600s)", "[keys/leased-jetcd]");
         assertThat(join(jetcd.getLeaseClient().keepAliveOnce(parsed)).getTTL()).isEqualTo(SECONDS);
         assertThat(join(jetcd.getLeaseClient().timeToLive(parsed, withKeys)).getKeys())
-                .containsExactly(Endpoints.bytes("keys/leased-etcdctl"));
+                .containsExactly(bytes("keys/leased-etcdctl"));
 
         print("lease", "revoke", hexadecimal);
         join(jetcd.getLeaseClient().revoke(parsed));
@@ -153,8 +149,7 @@ abstract class BesideEtcdctl {
     /// Both, and `etcdctl` at every member, read the same in the end.
     private void agree(String count) {
         var prefix = GetOption.builder().isPrefix(true).build();
-        List<KeyValue> all =
-                join(jetcd.getKVClient().get(Endpoints.bytes("keys/"), prefix)).getKvs();
+        List<KeyValue> all = join(jetcd.getKVClient().get(bytes("keys/"), prefix)).getKvs();
         assertThat(all)
                 .extracting(pair -> pair.getKey().toString())
                 .containsExactly("keys/counter", "keys/etcdctl", "keys/jetcd", "keys/shared");
@@ -167,7 +162,7 @@ abstract class BesideEtcdctl {
             String read = Tool.etcdctl(words(i, "get", "keys/", "--prefix")).orFail();
             assertThat(read).isEqualTo(printed.strip());
         }
-        var locks = join(jetcd.getKVClient().get(Endpoints.bytes("mutex/"), prefix));
+        var locks = join(jetcd.getKVClient().get(bytes("mutex/"), prefix));
         assertThat(locks.getKvs()).isEmpty();
     }
 
@@ -207,17 +202,11 @@ abstract class BesideEtcdctl {
     }
 
     private long put(String key, String value) {
-        return join(jetcd.getKVClient().put(Endpoints.bytes(key), Endpoints.bytes(value)))
-                .getHeader()
-                .getRevision();
+        return join(jetcd.getKVClient().put(bytes(key), bytes(value))).getHeader().getRevision();
     }
 
     private String get(String key) {
-        var pairs = join(jetcd.getKVClient().get(Endpoints.bytes(key))).getKvs();
+        var pairs = join(jetcd.getKVClient().get(bytes(key))).getKvs();
         return pairs.isEmpty() ? "0" : pairs.getFirst().getValue().toString();
-    }
-
-    private static <T> T join(CompletableFuture<T> future) {
-        return future.orTimeout(BOUND.toSeconds(), TimeUnit.SECONDS).join();
     }
 }

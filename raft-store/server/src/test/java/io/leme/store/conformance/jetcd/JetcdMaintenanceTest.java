@@ -1,5 +1,7 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.bytes;
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,7 +23,6 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
@@ -201,7 +202,7 @@ class JetcdMaintenanceTest {
     }
 
     private void put(String key, String value) {
-        join(client.getKVClient().put(Endpoints.bytes(key), Endpoints.bytes(value)));
+        join(client.getKVClient().put(bytes(key), bytes(value)));
     }
 
     private static Client client(Member member) {
@@ -210,9 +211,5 @@ class JetcdMaintenanceTest {
 
     private static String target(URI endpoint) {
         return endpoint.toString();
-    }
-
-    private static <T> T join(CompletableFuture<T> future) {
-        return future.orTimeout(2, TimeUnit.MINUTES).join();
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.bytes;
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,8 +19,6 @@ import io.etcd.jetcd.options.GetOption.SortTarget;
 import io.etcd.jetcd.options.PutOption;
 import io.leme.store.conformance.process.Cluster;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,14 +41,14 @@ abstract class WithKeys {
     @BeforeEach
     void empty() {
         ByteSequence zero = bytes("\0");
-        await(kv.delete(zero, DeleteOption.builder().withRange(zero).build()));
+        join(kv.delete(zero, DeleteOption.builder().withRange(zero).build()));
     }
 
     @Test
     void putGivesThePreviousPairWhenAsked() {
-        await(kv.put(bytes("a"), bytes("1")));
+        join(kv.put(bytes("a"), bytes("1")));
         var option = PutOption.builder().withPrevKV().build();
-        var put = await(kv.put(bytes("a"), bytes("2"), option));
+        var put = join(kv.put(bytes("a"), bytes("2"), option));
 
         assertThat(put.hasPrevKv()).isTrue();
         assertThat(text(put.getPrevKv().getValue())).isEqualTo("1");
@@ -57,10 +57,10 @@ abstract class WithKeys {
 
     @Test
     void getReadsOneKeyAPrefixARangeAndAnOldRevision() {
-        long first = await(kv.put(bytes("a"), bytes("1"))).getHeader().getRevision();
-        await(kv.put(bytes("a"), bytes("2")));
-        await(kv.put(bytes("a/b"), bytes("3")));
-        await(kv.put(bytes("b"), bytes("4")));
+        long first = join(kv.put(bytes("a"), bytes("1"))).getHeader().getRevision();
+        join(kv.put(bytes("a"), bytes("2")));
+        join(kv.put(bytes("a/b"), bytes("3")));
+        join(kv.put(bytes("b"), bytes("4")));
 
         assertThat(values(bytes("a"), GetOption.DEFAULT)).containsExactly("2");
         assertThat(values(bytes("a"), GetOption.builder().isPrefix(true).build()))
@@ -76,7 +76,7 @@ abstract class WithKeys {
     @Test
     void getSortsLimitsCountsAndLeavesValuesOut() {
         for (String key : List.of("k1", "k3", "k2")) {
-            await(kv.put(bytes(key), bytes("v" + key)));
+            join(kv.put(bytes(key), bytes("v" + key)));
         }
         var all = GetOption.builder().isPrefix(true);
         var newestFirst =
@@ -84,13 +84,13 @@ abstract class WithKeys {
         assertThat(values(bytes("k"), newestFirst)).containsExactly("vk2", "vk3", "vk1");
 
         var limited =
-                await(kv.get(bytes("k"), GetOption.builder().isPrefix(true).withLimit(2).build()));
+                join(kv.get(bytes("k"), GetOption.builder().isPrefix(true).withLimit(2).build()));
         assertThat(limited.isMore()).isTrue();
         assertThat(limited.getCount()).isEqualTo(3);
         assertThat(limited.getKvs()).hasSize(2);
 
         var counted =
-                await(
+                join(
                         kv.get(
                                 bytes("k"),
                                 GetOption.builder().isPrefix(true).withCountOnly(true).build()));
@@ -103,10 +103,10 @@ abstract class WithKeys {
 
     @Test
     void deleteTellsHowManyAndWhat() {
-        await(kv.put(bytes("d1"), bytes("1")));
-        await(kv.put(bytes("d2"), bytes("2")));
+        join(kv.put(bytes("d1"), bytes("1")));
+        join(kv.put(bytes("d2"), bytes("2")));
         var option = DeleteOption.builder().isPrefix(true).withPrevKV(true).build();
-        var deleted = await(kv.delete(bytes("d"), option));
+        var deleted = join(kv.delete(bytes("d"), option));
 
         assertThat(deleted.getDeleted()).isEqualTo(2);
         assertThat(deleted.getPrevKvs().stream().map(pair -> text(pair.getValue())))
@@ -115,44 +115,36 @@ abstract class WithKeys {
 
     @Test
     void aTransactionTakesOneOfItsBranches() {
-        await(kv.put(bytes("t"), bytes("1")));
+        join(kv.put(bytes("t"), bytes("1")));
         var equal = new Cmp(bytes("t"), Cmp.Op.EQUAL, CmpTarget.value(bytes("1")));
         var toTwo = Op.put(bytes("t"), bytes("2"), PutOption.DEFAULT);
         var read = Op.get(bytes("t"), GetOption.DEFAULT);
 
-        var then = await(kv.txn().If(equal).Then(toTwo, read).Else(read).commit());
+        var then = join(kv.txn().If(equal).Then(toTwo, read).Else(read).commit());
         assertThat(then.isSucceeded()).isTrue();
         assertThat(text(then.getGetResponses().getFirst().getKvs().getFirst().getValue()))
                 .isEqualTo("2");
-        var otherwise = await(kv.txn().If(equal).Then(toTwo).Else(read).commit());
+        var otherwise = join(kv.txn().If(equal).Then(toTwo).Else(read).commit());
         assertThat(otherwise.isSucceeded()).isFalse();
         assertThat(otherwise.getGetResponses()).hasSize(1);
     }
 
     @Test
     void compactionForgetsTheRevisionsBefore() {
-        long first = await(kv.put(bytes("c"), bytes("1"))).getHeader().getRevision();
-        long second = await(kv.put(bytes("c"), bytes("2"))).getHeader().getRevision();
-        await(kv.compact(second));
+        long first = join(kv.put(bytes("c"), bytes("1"))).getHeader().getRevision();
+        long second = join(kv.put(bytes("c"), bytes("2"))).getHeader().getRevision();
+        join(kv.compact(second));
 
         assertThatThrownBy(() ->
-                        await(kv.get(bytes("c"), GetOption.builder().withRevision(first).build())))
+                        join(kv.get(bytes("c"), GetOption.builder().withRevision(first).build())))
                 .hasMessageContaining("required revision has been compacted");
     }
 
     private List<String> values(ByteSequence key, GetOption option) {
-        return await(kv.get(key, option)).getKvs().stream()
+        return join(kv.get(key, option)).getKvs().stream()
                 .map(KeyValue::getValue)
                 .map(WithKeys::text)
                 .toList();
-    }
-
-    private static <T> T await(CompletableFuture<T> future) {
-        return future.orTimeout(2, TimeUnit.MINUTES).join();
-    }
-
-    private static ByteSequence bytes(String text) {
-        return Endpoints.bytes(text);
     }
 
     private static String text(ByteSequence bytes) {

@@ -1,5 +1,7 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.bytes;
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +16,6 @@ import io.leme.fixtures.Promised;
 import io.leme.store.conformance.process.Cluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ abstract class WithLeases {
         var alive = join(leases.timeToLive(granted.getID(), WITH_KEYS));
         assertThat(alive.getGrantedTTL()).isEqualTo(600);
         assertThat(alive.getTTL()).isBetween(1L, 600L);
-        assertThat(alive.getKeys()).containsExactly(Endpoints.bytes("leased"));
+        assertThat(alive.getKeys()).containsExactly(bytes("leased"));
         assertThat(join(leases.keepAliveOnce(granted.getID())).getTTL()).isEqualTo(600);
 
         join(leases.revoke(granted.getID()));
@@ -116,14 +117,10 @@ abstract class WithLeases {
 
     private void put(String key, long lease) {
         var option = PutOption.builder().withLeaseId(lease).build();
-        join(client.getKVClient().put(Endpoints.bytes(key), Endpoints.bytes("v"), option));
+        join(client.getKVClient().put(bytes(key), bytes("v"), option));
     }
 
     private long count(String key) {
-        return join(client.getKVClient().get(Endpoints.bytes(key))).getCount();
-    }
-
-    private static <T> T join(CompletableFuture<T> future) {
-        return future.orTimeout(2, TimeUnit.MINUTES).join();
+        return join(client.getKVClient().get(bytes(key))).getCount();
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.bytes;
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -13,9 +15,7 @@ import io.leme.wire.lock.LockRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,8 +40,8 @@ abstract class WithLocks {
 
     @Test
     void theSecondToLockWaitsForTheFirstToUnlock() {
-        var first = join(one.getLockClient().lock(Endpoints.bytes("lock"), lease(one)));
-        var second = other.getLockClient().lock(Endpoints.bytes("lock"), lease(other));
+        var first = join(one.getLockClient().lock(bytes("lock"), lease(one)));
+        var second = other.getLockClient().lock(bytes("lock"), lease(other));
         Eventually.eventually("two wait in line", () -> count("lock/") == 2);
         assertThat(second).isNotDone();
 
@@ -53,8 +53,8 @@ abstract class WithLocks {
     @Test
     void aLockPassesOnWhenItsLeaseEnds() {
         long lease = lease(one);
-        join(one.getLockClient().lock(Endpoints.bytes("leased"), lease));
-        var second = other.getLockClient().lock(Endpoints.bytes("leased"), lease(other));
+        join(one.getLockClient().lock(bytes("leased"), lease));
+        var second = other.getLockClient().lock(bytes("leased"), lease(other));
         Eventually.eventually("two wait in line", () -> count("leased/") == 2);
 
         join(one.getLeaseClient().revoke(lease));
@@ -64,7 +64,7 @@ abstract class WithLocks {
 
     @Test
     void whoGivesUpWaitingLeavesTheLine() {
-        join(one.getLockClient().lock(Endpoints.bytes("given"), lease(one)));
+        join(one.getLockClient().lock(bytes("given"), lease(one)));
         var impatient =
                 LockRequest.newBuilder()
                         .setName(ByteString.copyFromUtf8("given"))
@@ -83,16 +83,16 @@ abstract class WithLocks {
     @Test
     void observersSeeEveryLeaderAndWhatItProclaims() {
         Election election = one.getElectionClient();
-        var name = Endpoints.bytes("election");
+        var name = bytes("election");
         List<String> seen = new CopyOnWriteArrayList<>();
         other.getElectionClient().observe(name, new Recorder(seen));
 
-        var leader = join(election.campaign(name, lease(one), Endpoints.bytes("a1"))).getLeader();
+        var leader = join(election.campaign(name, lease(one), bytes("a1"))).getLeader();
         Eventually.eventually("a1 is seen", () -> seen.equals(List.of("a1")));
-        join(election.proclaim(leader, Endpoints.bytes("a2")));
+        join(election.proclaim(leader, bytes("a2")));
         Eventually.eventually("a2 is seen", () -> seen.equals(List.of("a1", "a2")));
 
-        var next = other.getElectionClient().campaign(name, lease(other), Endpoints.bytes("b"));
+        var next = other.getElectionClient().campaign(name, lease(other), bytes("b"));
         Eventually.eventually("two campaign", () -> count("election/") == 2);
         assertThat(next).isNotDone();
         join(election.resign(leader));
@@ -125,10 +125,6 @@ abstract class WithLocks {
 
     private long count(String prefix) {
         var all = io.etcd.jetcd.options.GetOption.builder().isPrefix(true).withCountOnly(true);
-        return join(one.getKVClient().get(Endpoints.bytes(prefix), all.build())).getCount();
-    }
-
-    private static <T> T join(CompletableFuture<T> future) {
-        return future.orTimeout(2, TimeUnit.MINUTES).join();
+        return join(one.getKVClient().get(bytes(prefix), all.build())).getCount();
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,9 +11,7 @@ import io.leme.store.conformance.process.Cluster;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,9 +81,5 @@ abstract class WithMembers {
                                 .filter(member -> member.getId() == id)
                                 .filter(member -> member.getPeerURIs().equals(peerUrls))
                                 .findFirst());
-    }
-
-    private static <T> T join(CompletableFuture<T> future) {
-        return future.orTimeout(2, TimeUnit.MINUTES).join();
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.bytes;
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,9 +14,7 @@ import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import java.net.URI;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// Users and roles.
@@ -29,24 +29,20 @@ abstract class WithUsers {
     void everyMemberKnowsUsersAndWhatTheyMayDo() {
         try (Client open = Client.builder().endpoints(Endpoints.of(cluster)).build()) {
             Auth auth = open.getAuthClient();
-            join(auth.userAdd(Endpoints.bytes("root"), Endpoints.bytes("secret")));
-            join(auth.userGrantRole(Endpoints.bytes("root"), Endpoints.bytes("root")));
-            join(auth.userAdd(Endpoints.bytes("u"), Endpoints.bytes("pass")));
-            join(auth.roleAdd(Endpoints.bytes("r")));
+            join(auth.userAdd(bytes("root"), bytes("secret")));
+            join(auth.userGrantRole(bytes("root"), bytes("root")));
+            join(auth.userAdd(bytes("u"), bytes("pass")));
+            join(auth.roleAdd(bytes("r")));
             join(
                     auth.roleGrantPermission(
-                            Endpoints.bytes("r"),
-                            Endpoints.bytes("a"),
-                            Endpoints.bytes("c"),
-                            Permission.Type.READWRITE));
-            join(auth.userGrantRole(Endpoints.bytes("u"), Endpoints.bytes("r")));
+                            bytes("r"), bytes("a"), bytes("c"), Permission.Type.READWRITE));
+            join(auth.userGrantRole(bytes("u"), bytes("r")));
             join(auth.authEnable());
 
             for (URI endpoint : Endpoints.of(cluster)) {
                 asUser(endpoint);
             }
-            assertThatThrownBy(() ->
-                            join(open.getKVClient().get(Endpoints.bytes("a"), linearizable())))
+            assertThatThrownBy(() -> join(open.getKVClient().get(bytes("a"), linearizable())))
                     .hasMessageContaining("etcdserver: user name is empty");
         }
         changePassword();
@@ -58,29 +54,27 @@ abstract class WithUsers {
 
     private void changePassword() {
         try (Client root = client(Endpoints.of(cluster), "root", "secret")) {
-            join(
-                    root.getAuthClient()
-                            .userChangePassword(Endpoints.bytes("u"), Endpoints.bytes("new")));
+            join(root.getAuthClient().userChangePassword(bytes("u"), bytes("new")));
         }
         try (Client old = client(Endpoints.of(cluster), "u", "pass")) {
-            assertThatThrownBy(() -> join(old.getKVClient().get(Endpoints.bytes("a"))))
+            assertThatThrownBy(() -> join(old.getKVClient().get(bytes("a"))))
                     .rootCause()
                     .hasMessageContaining("authentication failed, invalid user ID or password");
         }
         try (Client changed = client(Endpoints.of(cluster), "u", "new")) {
-            join(changed.getKVClient().get(Endpoints.bytes("a")));
+            join(changed.getKVClient().get(bytes("a")));
         }
     }
 
     @Test
     void usersAndRolesAreLookedAtAndTakenAway() {
-        ByteSequence user = Endpoints.bytes("passing");
-        ByteSequence role = Endpoints.bytes("short");
-        ByteSequence from = Endpoints.bytes("k");
-        ByteSequence end = Endpoints.bytes("l");
+        ByteSequence user = bytes("passing");
+        ByteSequence role = bytes("short");
+        ByteSequence from = bytes("k");
+        ByteSequence end = bytes("l");
         try (Client client = Client.builder().endpoints(Endpoints.of(cluster)).build()) {
             Auth auth = client.getAuthClient();
-            join(auth.userAdd(user, Endpoints.bytes("pass")));
+            join(auth.userAdd(user, bytes("pass")));
             join(auth.roleAdd(role));
             join(auth.roleGrantPermission(role, from, end, Permission.Type.READ));
             join(auth.userGrantRole(user, role));
@@ -116,7 +110,7 @@ abstract class WithUsers {
 
     private static boolean answers(Client open) {
         try {
-            join(open.getKVClient().get(Endpoints.bytes("a"), linearizable()));
+            join(open.getKVClient().get(bytes("a"), linearizable()));
             return true;
         } catch (CompletionException refused) {
             return false;
@@ -125,14 +119,11 @@ abstract class WithUsers {
 
     private static void asUser(URI endpoint) {
         try (Client user = client(List.of(endpoint), "u", "pass")) {
-            join(user.getKVClient().put(Endpoints.bytes("a"), Endpoints.bytes("v")));
-            assertThat(join(user.getKVClient().get(Endpoints.bytes("a"))).getCount()).isEqualTo(1);
-            assertThatThrownBy(() ->
-                            join(
-                                    user.getKVClient()
-                                            .put(Endpoints.bytes("c"), Endpoints.bytes("v"))))
+            join(user.getKVClient().put(bytes("a"), bytes("v")));
+            assertThat(join(user.getKVClient().get(bytes("a"))).getCount()).isEqualTo(1);
+            assertThatThrownBy(() -> join(user.getKVClient().put(bytes("c"), bytes("v"))))
                     .hasMessageContaining("etcdserver: permission denied");
-            assertThatThrownBy(() -> join(user.getKVClient().get(Endpoints.bytes("c"))))
+            assertThatThrownBy(() -> join(user.getKVClient().get(bytes("c"))))
                     .hasMessageContaining("etcdserver: permission denied");
             assertThatThrownBy(() -> join(user.getAuthClient().userList()))
                     .hasMessageContaining("etcdserver: permission denied");
@@ -146,12 +137,8 @@ abstract class WithUsers {
     private static Client client(List<URI> endpoints, String user, String password) {
         return Client.builder()
                 .endpoints(endpoints)
-                .user(Endpoints.bytes(user))
-                .password(Endpoints.bytes(password))
+                .user(bytes(user))
+                .password(bytes(password))
                 .build();
-    }
-
-    private static <T> T join(CompletableFuture<T> future) {
-        return future.orTimeout(2, TimeUnit.MINUTES).join();
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.store.conformance.jetcd;
 
+import static io.leme.store.conformance.jetcd.Endpoints.bytes;
+import static io.leme.store.conformance.jetcd.Endpoints.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.etcd.jetcd.ByteSequence;
@@ -16,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ abstract class WithWatches {
         try (var watcher =
                 client.getWatchClient()
                         .watch(
-                                Endpoints.bytes("progress"),
+                                bytes("progress"),
                                 response -> {
                                     if (response.isProgressNotify()) {
                                         told.complete(response);
@@ -107,7 +108,7 @@ abstract class WithWatches {
         var told = new CompletableFuture<Throwable>();
         var option = WatchOption.builder().withRevision(first).build();
         var listener = Watch.listener(response -> {}, told::complete);
-        try (var watcher = client.getWatchClient().watch(Endpoints.bytes("c"), option, listener)) {
+        try (var watcher = client.getWatchClient().watch(bytes("c"), option, listener)) {
             assertThat(join(told)).hasMessageContaining("compacted");
         }
     }
@@ -147,10 +148,7 @@ abstract class WithWatches {
 
     private Watch.Watcher watch(String key, WatchOption option, List<WatchEvent> events) {
         return client.getWatchClient()
-                .watch(
-                        Endpoints.bytes(key),
-                        option,
-                        response -> events.addAll(response.getEvents()));
+                .watch(bytes(key), option, response -> events.addAll(response.getEvents()));
     }
 
     /// jetcd resumes a watch whose member was killed, unless a write to that connection has noticed
@@ -158,7 +156,7 @@ abstract class WithWatches {
     private Watch.Watcher watchAcrossKills(String key, long revision, List<WatchEvent> events) {
         return client.getWatchClient()
                 .watch(
-                        Endpoints.bytes(key),
+                        bytes(key),
                         WatchOption.builder().withRevision(revision).build(),
                         response -> events.addAll(response.getEvents()),
                         failure -> {
@@ -188,21 +186,15 @@ abstract class WithWatches {
     }
 
     private long put(String key, String value) {
-        ByteSequence bytes = Endpoints.bytes(value);
-        return join(client.getKVClient().put(Endpoints.bytes(key), bytes))
-                .getHeader()
-                .getRevision();
+        ByteSequence bytes = bytes(value);
+        return join(client.getKVClient().put(bytes(key), bytes)).getHeader().getRevision();
     }
 
     private void delete(String key) {
-        join(client.getKVClient().delete(Endpoints.bytes(key)));
+        join(client.getKVClient().delete(bytes(key)));
     }
 
     private static String text(WatchEvent event) {
         return event.getKeyValue().getValue().toString();
-    }
-
-    private static <T> T join(CompletableFuture<T> future) {
-        return future.orTimeout(2, TimeUnit.MINUTES).join();
     }
 }

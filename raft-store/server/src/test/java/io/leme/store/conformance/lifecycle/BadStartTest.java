@@ -1,8 +1,8 @@
 package io.leme.store.conformance.lifecycle;
 
+import static io.leme.store.StoreCalls.putRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
@@ -11,8 +11,8 @@ import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.MemberSettings;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.SharedCluster;
+import io.leme.store.storage.files.DurableFiles;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -162,7 +162,7 @@ class BadStartTest {
     /// Starts a member that must refuse, and returns what it said.
     private static String refusal(MemberSettings settings, String title) {
         var own = settings.withLog(settings.log().resolveSibling(title.replace(' ', '-') + ".log"));
-        Cluster.remove(own.log());
+        DurableFiles.deleteTree(own.log());
         try (var member = new Member(Program.LEME, own)) {
             member.start();
             int code = member.awaitEnd(REFUSED);
@@ -176,11 +176,7 @@ class BadStartTest {
 
     private static void write(Member member, String keys) {
         for (int i = 0; i < PUTS; i++) {
-            var request =
-                    PutRequest.newBuilder()
-                            .setKey(ByteString.copyFromUtf8(keys + i))
-                            .setValue(ByteString.copyFromUtf8("value of key " + i))
-                            .build();
+            var request = putRequest(keys + i, "value of key " + i);
             Eventually.eventually(
                     "a put is acknowledged",
                     () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());

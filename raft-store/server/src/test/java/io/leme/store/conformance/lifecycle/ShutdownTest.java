@@ -1,5 +1,6 @@
 package io.leme.store.conformance.lifecycle;
 
+import static io.leme.store.StoreCalls.putRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -11,7 +12,6 @@ import io.leme.store.conformance.process.Keys;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import java.time.Duration;
@@ -60,7 +60,7 @@ class ShutdownTest {
     }
 
     private static void put(Member member, String key) {
-        var request = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+        var request = putRequest(key, "");
         Eventually.eventually(
                 "a put is acknowledged",
                 () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());

@@ -3,16 +3,15 @@ package io.leme.store.conformance.process;
 import io.leme.fixtures.BufferLeaks;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
+import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Members on loopback that know each other. Closing ends every process and removes the data; the
 /// logs stay under `target/conformance`.
@@ -157,24 +156,10 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /// Removes a directory with all it holds.
-    public static void remove(Path directory) {
-        if (!Files.exists(directory)) {
-            return;
-        }
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-    }
-
     @Override
     public void close() {
         members.forEach(Member::close);
-        remove(directory);
+        DurableFiles.deleteTree(directory);
         assertNoLeaks();
     }
 

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,20 +81,6 @@ public final class Member implements AutoCloseable {
     /// Both programs read flags from the environment too; a test's flags are those it names.
     private static boolean isSetting(String variable) {
         return variable.startsWith("ETCD") || variable.startsWith("LEME_");
-    }
-
-    /// Waits until its peers can connect to it, or until it has ended.
-    public void awaitPeerPort() {
-        Eventually.eventually(
-                READY, settings.name() + " listens for peers", () -> !running() || acceptsPeers());
-    }
-
-    private boolean acceptsPeers() {
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), settings.peerPort())) {
-            return socket.isConnected();
-        } catch (IOException refused) {
-            return false;
-        }
     }
 
     /// Waits until the member answers a linearizable read; fails with its log when it ends first.

@@ -1,8 +1,9 @@
 package io.leme.store.conformance.process;
 
+import static io.leme.store.StoreCalls.withHeader;
+
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -62,12 +63,7 @@ public final class WireClient implements AutoCloseable {
 
     /// One request, one answer, with a token in the metadata.
     public <Q, A> Answer<A> callAs(String token, MethodDescriptor<Q, A> method, Q request) {
-        var metadata = new Metadata();
-        metadata.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), token);
-        var named =
-                ClientInterceptors.intercept(
-                        channel, MetadataUtils.newAttachHeadersInterceptor(metadata));
-        return call(named, method, request, DEADLINE);
+        return call(withHeader(channel, "token", token), method, request, DEADLINE);
     }
 
     /// Opens a stream in both directions; it lives until closed or until the member ends it.

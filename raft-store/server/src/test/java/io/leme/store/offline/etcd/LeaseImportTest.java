@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,7 @@ class LeaseImportTest {
     private static final long HOUR = 3_600;
 
     @TempDir Path directory;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
 
     @BeforeEach
     void importDatabase() throws IOException {
@@ -59,11 +59,6 @@ class LeaseImportTest {
         new EtcdSnapshot(new SnapshotFile(file), false, BACKENDS)
                 .fill(directory.resolve("current"));
         restore();
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

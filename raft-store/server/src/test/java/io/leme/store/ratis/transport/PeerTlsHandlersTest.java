@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class PeerTlsHandlersTest {
     @TempDir Path directory;
     private final BlockingQueue<String> accepting = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> dialling = new LinkedBlockingQueue<>();
-    private final PeerEventLoop loop = new PeerEventLoop(Duration.ZERO);
+    @AutoClose private final PeerEventLoop loop = new PeerEventLoop(Duration.ZERO);
     private TestCertificates authority;
     private Identity own;
 
@@ -56,11 +56,6 @@ class PeerTlsHandlersTest {
     void issue() {
         authority = new TestCertificates(directory);
         own = authority.issue("peer");
-    }
-
-    @AfterEach
-    void stop() {
-        loop.close();
     }
 
     @Test

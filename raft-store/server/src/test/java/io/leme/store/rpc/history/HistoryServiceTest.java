@@ -1,12 +1,13 @@
 package io.leme.store.rpc.history;
 
+import static io.leme.store.StoreCalls.putRequest;
+import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
 import io.leme.store.RunningStore;
 import io.leme.wire.history.Author;
 import io.leme.wire.history.ChangesRequest;
@@ -16,10 +17,9 @@ import io.leme.wire.history.KeyRange;
 import io.leme.wire.history.LocateRequest;
 import io.leme.wire.history.Moment;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import java.nio.file.Path;
 import java.util.Collections;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ final class HistoryServiceTest {
                     .setImpersonator("bob")
                     .build();
 
-    private static RunningStore store;
+    @AutoClose private static RunningStore store;
     private static ManagedChannel channel;
     private static HistoryGrpc.HistoryBlockingStub history;
 
@@ -48,12 +48,6 @@ final class HistoryServiceTest {
         store = RunningStore.start(directory, "http");
         channel = store.inProcessChannel("gateway");
         history = HistoryGrpc.newBlockingStub(channel);
-    }
-
-    @AfterAll
-    static void stop() {
-        channel.shutdownNow();
-        store.close();
     }
 
     @Test
@@ -121,17 +115,9 @@ final class HistoryServiceTest {
     }
 
     private static long put(String key, String value) {
-        var headers = new Metadata();
-        headers.put(
-                Metadata.Key.of("leme-author-bin", Metadata.BINARY_BYTE_MARSHALLER),
-                ANN.toByteArray());
-        return KVGrpc.newBlockingStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                .put(
-                        PutRequest.newBuilder()
-                                .setKey(ByteString.copyFromUtf8(key))
-                                .setValue(ByteString.copyFromUtf8(value))
-                                .build())
+        var author = Metadata.Key.of("leme-author-bin", Metadata.BINARY_BYTE_MARSHALLER);
+        return KVGrpc.newBlockingStub(withHeader(channel, author, ANN.toByteArray()))
+                .put(putRequest(key, value))
                 .getHeader()
                 .getRevision();
     }

@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -29,17 +29,12 @@ class SrvDiscoveryTest {
                     "_etcd-server-ssl-events._tcp.leme.test", List.of(4));
     private static final int HEADER_BYTES = 12;
 
-    private DatagramSocket dns;
+    @AutoClose private DatagramSocket dns;
 
     @BeforeEach
     void start() throws IOException {
         dns = new DatagramSocket(0, InetAddress.ofLiteral("127.0.0.1"));
         Thread.ofPlatform().daemon().start(this::serve);
-    }
-
-    @AfterEach
-    void stop() {
-        dns.close();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.leme.store.server.metrics;
 
+import static io.leme.store.StoreCalls.putRequest;
+import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -7,10 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import io.leme.store.RunningStore;
 import io.leme.wire.rpc.AlarmRequest;
 import io.leme.wire.rpc.AlarmType;
@@ -30,7 +29,7 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,22 +41,13 @@ class OperationMetricsTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("key");
 
     @TempDir private static Path directory;
-    private static RunningStore store;
+    @AutoClose private static RunningStore store;
     private static ManagedChannel channel;
 
     @BeforeAll
     static void start() throws Exception {
         store = RunningStore.start(directory, "http");
-        channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
-                        .usePlaintext()
-                        .build();
-    }
-
-    @AfterAll
-    static void stop() {
-        channel.shutdownNow();
-        store.close();
+        channel = store.connect();
     }
 
     @Test
@@ -127,7 +117,7 @@ class OperationMetricsTest {
     void whatACompactionRemovesIsCounted() throws Exception {
         String prefix = "etcd_debugging_mvcc_db_compaction_";
         var keys = KVGrpc.newBlockingStub(channel);
-        PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("old")).build();
+        PutRequest put = putRequest("old", "");
         TxnRequest write =
                 TxnRequest.newBuilder()
                         .addSuccess(RequestOp.newBuilder().setRequestPut(put))
@@ -204,11 +194,8 @@ class OperationMetricsTest {
 
     @Test
     void callsAreCountedByTheVersionThatTheirClientsSayTheyHave() throws Exception {
-        Metadata said = new Metadata();
-        said.put(Metadata.Key.of("client-api-version", Metadata.ASCII_STRING_MARSHALLER), "3.6.1");
         var _ =
-                ClusterGrpc.newBlockingStub(channel)
-                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(said))
+                ClusterGrpc.newBlockingStub(withHeader(channel, "client-api-version", "3.6.1"))
                         .memberList(MemberListRequest.getDefaultInstance());
 
         assertThat(page().lines())

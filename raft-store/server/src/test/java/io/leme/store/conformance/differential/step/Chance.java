@@ -39,10 +39,6 @@ final class Chance {
         return random.nextInt(bound);
     }
 
-    int between(int low, int high) {
-        return random.nextInt(low, high + 1);
-    }
-
     <T> T of(List<T> some) {
         return some.get(random.nextInt(some.size()));
     }
