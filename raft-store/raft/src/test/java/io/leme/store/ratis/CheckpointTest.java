@@ -18,7 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ class CheckpointTest {
     private static final int MORE_THAN_KEPT = 250;
 
     @TempDir Path directory;
-    private Cluster cluster;
+    @AutoClose private Cluster cluster;
     private int away;
 
     @BeforeEach
@@ -43,11 +43,6 @@ class CheckpointTest {
         cluster.stop(away);
         write(MORE_THAN_KEPT);
         eventually("the log is purged", () -> firstLogIndex(leader()) > 100);
-    }
-
-    @AfterEach
-    void allIsClosed() {
-        cluster.close();
     }
 
     @Test

@@ -41,6 +41,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.Campaign;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /// Members 1 to n in this process, each with its own directory. Between every two of them is a
 /// [Relay] per direction, so that a test can cut any of them off.
@@ -240,6 +241,19 @@ public final class Cluster implements AutoCloseable {
             Campaign.resign(node(member).division());
         }
         nodes.remove(member).close();
+    }
+
+    /// Commits an entry, isolates `member` once it has that entry, and returns its position.
+    TermIndex isolateWhenCaughtUp(int member) {
+        Node leader = leader();
+        get(leader.submit("before"));
+        var leadership = leader.log().leadership();
+        TermIndex last = TermIndex.valueOf(leadership.term(), leadership.committedIndex());
+        eventually(
+                "it has all entries",
+                () -> node(member).log().leadership().committedIndex() >= last.getIndex());
+        isolate(member);
+        return last;
     }
 
     /// No packet leaves or reaches this member.

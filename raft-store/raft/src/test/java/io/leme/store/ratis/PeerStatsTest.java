@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.Histogram;
 import io.leme.store.consensus.PeerCounters;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class PeerStatsTest {
 
     private final long began = System.nanoTime();
     @TempDir Path directory;
-    private Cluster cluster;
+    @AutoClose private Cluster cluster;
     private Cluster.Node leader;
     private Cluster.Node follower;
 
@@ -29,11 +29,6 @@ class PeerStatsTest {
         cluster = Cluster.start(directory, 3);
         leader = cluster.leader();
         follower = cluster.node(cluster.others(leader.member()).getFirst());
-    }
-
-    @AfterEach
-    void allIsClosed() {
-        cluster.close();
     }
 
     /// One test, as a cluster takes its time to start.

@@ -34,13 +34,7 @@ class RacingAppendsTest {
         cluster = Cluster.start(directory, 3);
         leader = new ScriptedLeader(cluster, 2, 1);
         follower = cluster.node(1).log().leadership();
-        var before = cluster.leader();
-        get(before.submit("before"));
-        Leadership leadership = before.log().leadership();
-        last = TermIndex.valueOf(leadership.term(), leadership.committedIndex());
-        Cluster.eventually(
-                "it has all entries", () -> follower.committedIndex() >= last.getIndex());
-        cluster.isolate(1);
+        last = cluster.isolateWhenCaughtUp(1);
     }
 
     @AfterAll

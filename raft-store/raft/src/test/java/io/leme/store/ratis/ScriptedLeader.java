@@ -1,6 +1,7 @@
 package io.leme.store.ratis;
 
 import io.leme.store.ratis.config.PeerIds;
+import io.leme.store.ratis.gaps.Entries;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -14,11 +15,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -165,14 +163,7 @@ public final class ScriptedLeader implements AutoCloseable {
                     case GOOD -> TERM;
                     case OUT_OF_ORDER -> TERM - 1;
                 };
-        return LogEntryProto.newBuilder()
-                .setTerm(term)
-                .setIndex(index)
-                .setStateMachineLogEntry(
-                        StateMachineLogEntryProto.newBuilder()
-                                .setLogData(ByteString.copyFromUtf8("line " + index))
-                                .setClientId(ClientId.randomId().toByteString()))
-                .build();
+        return Entries.write(term, index);
     }
 
     /// Answers come in the order of the requests.

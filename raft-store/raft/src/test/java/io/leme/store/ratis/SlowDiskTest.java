@@ -3,7 +3,6 @@ package io.leme.store.ratis;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.consensus.Leadership;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +37,7 @@ class SlowDiskTest {
     void nobodyWaitsForRoomWithTheLockThatTheDisksThreadNeeds() {
         try (Cluster cluster = Cluster.start(directory, 3);
                 ScriptedLeader leader = new ScriptedLeader(cluster, 2, 1)) {
-            TermIndex last = leaveAlone(cluster, 1);
+            TermIndex last = cluster.isolateWhenCaughtUp(1);
             RatisNode follower = cluster.node(1).log();
             RaftLogBase log = (RaftLogBase) follower.division().getRaftLog();
             AtomicBoolean stuck = new AtomicBoolean();
@@ -54,19 +53,6 @@ class SlowDiskTest {
 
             assertThat(stuck).isFalse();
         }
-    }
-
-    /// @return the last entry that it has
-    private static TermIndex leaveAlone(Cluster cluster, int member) {
-        Cluster.Node before = cluster.leader();
-        get(before.submit("before"));
-        Leadership leadership = before.log().leadership();
-        TermIndex last = TermIndex.valueOf(leadership.term(), leadership.committedIndex());
-        Cluster.eventually(
-                "it has all entries",
-                () -> cluster.node(member).log().leadership().committedIndex() >= last.getIndex());
-        cluster.isolate(member);
-        return last;
     }
 
     private static boolean isFree(RaftLogBase log) {

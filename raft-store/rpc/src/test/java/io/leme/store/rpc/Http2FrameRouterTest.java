@@ -3,31 +3,19 @@ package io.leme.store.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Server;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.base.BytePool;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
-import io.leme.store.rpc.http.HttpAccessRules;
-import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
-import io.leme.store.rpc.http2.DirectMemory;
-import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
-import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.HealthChecks;
-import io.leme.store.telemetry.Metrics;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
 import io.netty.handler.codec.http2.Http2Error;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -49,29 +37,10 @@ class Http2FrameRouterTest {
     @BeforeEach
     void open() throws Exception {
         services = LoopbackServer.open(List.of(watches.bindService()), List.of(), 1024);
-        HttpEndpoints face =
-                new HttpEndpoints(
-                        new HealthChecks(null, null, null, null, null),
-                        () -> "",
-                        null,
-                        Optional.of(new JsonGateway(services.channel(), () -> false)),
-                        new HttpAccessRules(true, Set.of(), Set.of()));
-        CallTraffic traffic = new CallTraffic(new Metrics(), Map.of());
+        var gateway = Optional.of(new JsonGateway(services.channel(), () -> false));
         var limits = new InboundMemory.Limits(new BytePool(64 << 20), 2 << 20, Duration.ofHours(1));
-        UnaryMethods none = new UnaryMethods(List.of(), List.of(), traffic);
         server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .directExecutor()
-                        .protocolNegotiator(
-                                new PortNegotiator(
-                                        new PortNegotiator.Schemes(true, Optional.empty()),
-                                        face,
-                                        traffic,
-                                        none,
-                                        limits,
-                                        new ConnectionLimit(1000, 64 << 20),
-                                        DirectMemory.forResponses()))
+                PlaintextPort.builder(gateway, limits, new ConnectionLimit(1000, 64 << 20))
                         .build()
                         .start();
         client = HastyClient.connect(server.getPort());

@@ -10,39 +10,28 @@ import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
 import io.leme.store.base.BytePool;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
-import io.leme.store.rpc.http.HttpAccessRules;
-import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
-import io.leme.store.rpc.http2.DirectMemory;
-import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
-import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.HealthChecks;
-import io.leme.store.telemetry.Metrics;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.WatchGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,45 +43,21 @@ class RequestAdmissionTest {
 
     private final BytePool pool = new BytePool(4 * MEBIBYTE);
     private final CompletableFuture<Void> answer = new CompletableFuture<>();
-    private final Closer resources = new Closer();
+    @AutoClose private final Closer resources = new Closer();
     private int port;
 
     private void open(Duration patience) throws IOException {
         var services = LoopbackServer.open(List.of(deafWatch()), List.of(), 1000);
         resources.add("services", services);
-        var endpoints =
-                new HttpEndpoints(
-                        new HealthChecks(null, null, null, null, null),
-                        () -> "",
-                        null,
-                        Optional.of(new JsonGateway(services.channel(), () -> false)),
-                        new HttpAccessRules(true, Set.of(), Set.of()));
-        var traffic = new CallTraffic(new Metrics(), Map.of());
+        var gateway = Optional.of(new JsonGateway(services.channel(), () -> false));
         var limits = new InboundMemory.Limits(pool, 4 * MEBIBYTE, patience);
-        var none = new UnaryMethods(List.of(), List.of(), traffic);
         Server server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .directExecutor()
+                PlaintextPort.builder(gateway, limits, new ConnectionLimit(1000, 64 << 20))
                         .addService(new SlowPuts())
-                        .protocolNegotiator(
-                                new PortNegotiator(
-                                        new PortNegotiator.Schemes(true, Optional.empty()),
-                                        endpoints,
-                                        traffic,
-                                        none,
-                                        limits,
-                                        new ConnectionLimit(1000, 64 << 20),
-                                        DirectMemory.forResponses()))
                         .build()
                         .start();
         resources.<AutoCloseable>add("server", server::shutdownNow);
         port = server.getPort();
-    }
-
-    @AfterEach
-    void close() {
-        resources.close();
     }
 
     @Test

@@ -10,29 +10,16 @@ import io.grpc.Server;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.grpc.stub.MetadataUtils;
 import io.leme.common.lifecycle.Closer;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
-import io.leme.store.rpc.http.HttpAccessRules;
-import io.leme.store.rpc.http.HttpEndpoints;
-import io.leme.store.rpc.http2.DirectMemory;
-import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
-import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.HealthChecks;
-import io.leme.store.telemetry.Metrics;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,30 +35,11 @@ class StreamAdmissionTest {
 
     @BeforeEach
     void open() throws IOException {
-        var endpoints =
-                new HttpEndpoints(
-                        new HealthChecks(null, null, null, null, null),
-                        () -> "",
-                        null,
-                        Optional.empty(),
-                        new HttpAccessRules(true, Set.of(), Set.of()));
-        var traffic = new CallTraffic(new Metrics(), Map.of());
-        var none = new UnaryMethods(List.of(), List.of(), traffic);
+        var memory = InboundMemory.Limits.standard(1 << 20);
         Server server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .directExecutor()
+                PlaintextPort.builder(Optional.empty(), memory, limit)
                         .addService(new HealthStatusManager().getHealthService())
                         .maxInboundMetadataSize(ConnectionLimit.MAX_HEADER_BYTES)
-                        .protocolNegotiator(
-                                new PortNegotiator(
-                                        new PortNegotiator.Schemes(true, Optional.empty()),
-                                        endpoints,
-                                        traffic,
-                                        none,
-                                        InboundMemory.Limits.standard(1 << 20),
-                                        limit,
-                                        DirectMemory.forResponses()))
                         .build()
                         .start();
         resources.<AutoCloseable>add("server", server::shutdownNow);

@@ -26,13 +26,9 @@ import io.leme.store.net.Http2Frames;
 import io.leme.store.rpc.call.AuthInterceptor.DelayedListener;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.RequestBuffer;
-import io.leme.store.rpc.http.HttpAccessRules;
-import io.leme.store.rpc.http.HttpEndpoints;
-import io.leme.store.rpc.http2.DirectMemory;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
-import io.leme.store.service.maintenance.HealthChecks;
 import io.leme.store.telemetry.Metrics;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
@@ -43,14 +39,12 @@ import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -89,28 +83,11 @@ class UnaryFastPathTest {
                         .addMethod(put, ServerCalls.asyncUnaryCall(service::put))
                         .build();
         UnaryMethods methods = new UnaryMethods(List.of(puts), List.of(lateStart), traffic);
-        HealthChecks health = new HealthChecks(null, null, null, null, null);
-        HttpEndpoints face =
-                new HttpEndpoints(
-                        health,
-                        () -> "",
-                        null,
-                        Optional.empty(),
-                        new HttpAccessRules(true, Set.of(), Set.of()));
+        var limits = InboundMemory.Limits.standard(4 << 20);
+        var connections = new ConnectionLimit(1000, 64 << 20);
         server =
-                NettyServerBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                        .directExecutor()
+                PlaintextPort.builder(Optional.empty(), limits, connections, traffic, methods)
                         .addService(puts)
-                        .protocolNegotiator(
-                                new PortNegotiator(
-                                        new PortNegotiator.Schemes(true, Optional.empty()),
-                                        face,
-                                        traffic,
-                                        methods,
-                                        InboundMemory.Limits.standard(4 << 20),
-                                        new ConnectionLimit(1000, 64 << 20),
-                                        DirectMemory.forResponses()))
                         .build()
                         .start();
         channel = channel().build();

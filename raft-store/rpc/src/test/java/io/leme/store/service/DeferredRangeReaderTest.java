@@ -19,7 +19,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,16 +34,11 @@ final class DeferredRangeReaderTest {
     @TempDir private Path root;
     private final Queue<Runnable> lane = new ArrayDeque<>();
     private final Queue<Runnable> largeLane = new ArrayDeque<>();
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
 
     @BeforeEach
     void open() {
         state = new StateUnderTest(root, BackendKind.HEAP.factory());
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

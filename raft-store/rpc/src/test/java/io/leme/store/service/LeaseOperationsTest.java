@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,7 @@ class LeaseOperationsTest {
                     () -> false,
                     (_, _) -> new CompletableFuture<>());
     private final List<CompletableFuture<Result>> proposals = new ArrayList<>();
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private LeaseOperations leases;
 
     @BeforeEach
@@ -62,11 +62,6 @@ class LeaseOperationsTest {
                                 new BoundedExecutor(_ -> {}),
                                 new BoundedExecutor(Runnable::run)),
                         Ticker.SYSTEM);
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

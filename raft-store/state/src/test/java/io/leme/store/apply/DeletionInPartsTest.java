@@ -33,7 +33,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ final class DeletionInPartsTest {
 
     @TempDir private Path root;
     private Backend engine;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private Runnable afterFlush = () -> {};
 
     @BeforeEach
@@ -77,11 +77,6 @@ final class DeletionInPartsTest {
                             }
                             return result;
                         });
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

@@ -43,7 +43,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -54,18 +54,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class FollowExecutorTest {
     private static final Alarm FENCE = Fence.initial(-1).next().alarm();
 
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private FollowCommands leader;
 
     @BeforeEach
     void open(@TempDir Path root) {
         state = new StateUnderTest(root, BackendKind.HEAP.factory());
         leader = new FollowCommands(state);
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

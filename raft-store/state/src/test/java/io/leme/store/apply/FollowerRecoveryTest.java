@@ -25,7 +25,7 @@ import io.leme.store.storage.files.StateDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +37,7 @@ final class FollowerRecoveryTest {
 
     @TempDir private Path root;
     @TempDir private Path other;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private FollowCommands leader;
 
     @BeforeEach
@@ -45,11 +45,6 @@ final class FollowerRecoveryTest {
         state = new StateUnderTest(root, BACKENDS);
         leader = new FollowCommands(state);
         leader.importAll(created("a", 2, 0));
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test
@@ -137,16 +132,7 @@ final class FollowerRecoveryTest {
         leader.part(version("a", 2, 3, 2, 0, 0));
         leader.events(KeyVersion.deletion(Bytes.utf8("a"), 3, 1));
 
-        var before =
-                new Range(
-                        KeyInterval.EVERYTHING,
-                        0,
-                        2,
-                        Range.SortOrder.NONE,
-                        Range.SortTarget.KEY,
-                        false,
-                        false,
-                        Range.RevisionBounds.NONE);
+        var before = Range.of(KeyInterval.EVERYTHING).atRevision(2);
         assertThat(state.range(before).kvs()).containsExactly(created("a", 2, 0).kv());
     }
 

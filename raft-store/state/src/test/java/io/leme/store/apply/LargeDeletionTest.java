@@ -18,7 +18,7 @@ import io.leme.store.error.StoreError;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ final class LargeDeletionTest {
     private static final DeleteRange EVERYTHING = new DeleteRange(KeyInterval.EVERYTHING, false);
 
     @TempDir private Path directory;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
 
     @BeforeEach
     void fill() {
@@ -42,11 +42,6 @@ final class LargeDeletionTest {
         for (int i = 0; i < KEYS; i++) {
             state.apply(put("key" + i, value, LEASE));
         }
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

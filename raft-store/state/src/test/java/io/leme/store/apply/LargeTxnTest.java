@@ -19,7 +19,7 @@ import io.leme.store.mvcc.ReadView;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,18 +31,13 @@ final class LargeTxnTest {
     private static final Result REFUSED = new Result.Rejected(StoreError.TOO_MUCH_AT_ONCE);
 
     @TempDir private Path directory;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
 
     @BeforeEach
     void fill() {
         state = new StateUnderTest(directory, BackendKind.HEAP.factory());
         state.apply(put("a", "small"));
         state.apply(put("z", MEGABYTE));
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

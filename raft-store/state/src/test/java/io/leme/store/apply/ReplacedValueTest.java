@@ -13,7 +13,7 @@ import io.leme.store.command.Transaction;
 import io.leme.store.command.VersionedKeyValue;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +25,7 @@ class ReplacedValueTest {
     private static final String NEXT = "n".repeat(3000);
     private static final long CACHED_REVISION = 3;
 
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
 
     @BeforeEach
     void cacheALargeRow(@TempDir Path root) {
@@ -33,11 +33,6 @@ class ReplacedValueTest {
         state.observer().needsPreviousValues = false;
         state.apply(put("a", "b".repeat(3000)));
         state.apply(put("a", CACHED.toUtf8()));
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test
@@ -84,16 +79,7 @@ class ReplacedValueTest {
 
     private Bytes valueAt(long revision) {
         try (var view = state.applier().open()) {
-            return view.range(
-                            new Range(
-                                    KeyInterval.single(KEY),
-                                    0,
-                                    revision,
-                                    Range.SortOrder.NONE,
-                                    Range.SortTarget.KEY,
-                                    false,
-                                    false,
-                                    Range.RevisionBounds.NONE))
+            return view.range(Range.of(KeyInterval.single(KEY)).atRevision(revision))
                     .kvs()
                     .getFirst()
                     .value();

@@ -19,7 +19,7 @@ import io.leme.store.storage.Table;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,7 @@ final class StagedSnapshotTest {
     private static final SourceNotes NOTES = SourceNotes.NONE.withRival(SourceNotes.Rival.FENCING);
 
     @TempDir private Path root;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private FollowCommands leader;
 
     @BeforeEach
@@ -42,11 +42,6 @@ final class StagedSnapshotTest {
         assertConflict(new FollowChange.Copy(FollowCommands.SESSION, ROWS));
         assertConflict(new FollowChange.Note(SourceNotes.NONE, NOTES));
         leader.accept(new MetaChange.RaiseFormat(StateFormat.STAGED_SNAPSHOTS, List.of()));
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

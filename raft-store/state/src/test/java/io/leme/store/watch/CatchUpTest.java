@@ -15,20 +15,15 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// The tests run each read of history themselves, and count reads and rows.
 class CatchUpTest {
     private final Queue<Runnable> reads = new ConcurrentLinkedQueue<>();
-    private final HubUnderTest under = new HubUnderTest(reads::add);
+    @AutoClose private final HubUnderTest under = new HubUnderTest(reads::add);
     private final RecordingSink client = new RecordingSink();
     private final HubWatchStream stream = under.hub.open(client);
-
-    @AfterEach
-    void close() {
-        under.close();
-    }
 
     @Test
     void onlyTheFirstWatcherOfQuietKeysReadsTheEventsOfOthers() {

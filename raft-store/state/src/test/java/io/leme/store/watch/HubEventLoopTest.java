@@ -13,24 +13,21 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class HubEventLoopTest {
     private static final String OVERRUN = "start over";
 
     private final BlockingQueue<String> told = new LinkedBlockingQueue<>();
+
+    @AutoClose
     private final HubEventLoop mailbox =
             new HubEventLoop(
                     revisions -> revisions.forEach(each -> told.add("revision " + each.revision())),
                     () -> told.add(OVERRUN),
                     () -> {},
                     cause -> told.add("failed: " + cause));
-
-    @AfterEach
-    void close() {
-        mailbox.close();
-    }
 
     @Test
     void aRevisionThatIsLargerThanAllThatMayWaitIsDelivered() throws InterruptedException {

@@ -7,20 +7,15 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.watch.ScriptedStore.Change;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// The watches of one connection leave time and memory to others.
 class WatchNeighbourTest {
-    private final HubUnderTest under = new HubUnderTest();
+    @AutoClose private final HubUnderTest under = new HubUnderTest();
     private final RecordingSink client = new RecordingSink("neighbour");
     private final HubWatchStream neighbour = under.hub.open(client);
     private final AtomicInteger watchersMeanwhile = new AtomicInteger();
-
-    @AfterEach
-    void close() {
-        under.close();
-    }
 
     @Test
     void othersWaitBehindFewRequestsOfAConnection() {

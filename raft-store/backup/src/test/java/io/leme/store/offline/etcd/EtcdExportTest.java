@@ -35,7 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,16 +47,11 @@ class EtcdExportTest {
     private static final BackendFactory BACKENDS = BackendKind.HEAP.factory();
 
     @TempDir Path directory;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
 
     @BeforeEach
     void open() {
         state = new StateUnderTest(directory.resolve("source"), BACKENDS);
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,16 +30,11 @@ final class CommittedLogTest {
     private static final Retention FOR_ARCHIVE = new Retention(20, 0, 4096, 300);
 
     @TempDir private Path directory;
-    private Cluster cluster;
+    @AutoClose private Cluster cluster;
 
     @BeforeEach
     void start() {
         cluster = Cluster.start(directory, 1, FOR_ARCHIVE, Optional.empty());
-    }
-
-    @AfterEach
-    void stop() {
-        cluster.close();
     }
 
     @Test

@@ -13,7 +13,7 @@ import java.net.ServerSocket;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("server")
 class CallStreamTest {
     private final BlockingQueue<CompletableFuture<byte[]>> served = new LinkedBlockingQueue<>();
-    private Loopback loopback;
+    @AutoClose private Loopback loopback;
     private CallStream stream;
 
     @BeforeEach
@@ -37,11 +37,6 @@ class CallStreamTest {
                                     return reply;
                                 }));
         stream = new CallStream(loopback::open);
-    }
-
-    @AfterEach
-    void close() {
-        loopback.close();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.append.RatisLog;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettingsFixture;
+import io.leme.store.ratis.fixture.FirstReply;
 import io.leme.store.ratis.fixture.LinesState;
 import io.leme.store.ratis.transport.PeerEventLoop;
 import java.io.IOException;
@@ -71,7 +72,7 @@ class PeerPortTest {
     void aClientWriteIsRefused() {
         CompletableFuture<RaftClientReplyProto> reply = new CompletableFuture<>();
         StreamObserver<RaftClientRequestProto> calls =
-                RaftClientProtocolServiceGrpc.newStub(stranger).unordered(into(reply));
+                RaftClientProtocolServiceGrpc.newStub(stranger).unordered(new FirstReply<>(reply));
         calls.onNext(RaftClientRequestProto.newBuilder().setRpcRequest(addressed()).build());
 
         assertThatThrownBy(() -> get(reply))
@@ -171,24 +172,5 @@ class PeerPortTest {
     private static void isRefused(Throwable failure) {
         assertThat(Status.fromThrowable(failure).getCode())
                 .isIn(Status.Code.PERMISSION_DENIED, Status.Code.UNIMPLEMENTED);
-    }
-
-    private static <T> StreamObserver<T> into(CompletableFuture<T> reply) {
-        return new StreamObserver<>() {
-            @Override
-            public void onNext(T value) {
-                reply.complete(value);
-            }
-
-            @Override
-            public void onError(Throwable failure) {
-                reply.completeExceptionally(failure);
-            }
-
-            @Override
-            public void onCompleted() {
-                reply.completeExceptionally(new IllegalStateException("no answer"));
-            }
-        };
     }
 }

@@ -30,7 +30,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.util.ProtoUtils;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
             new LinkedBlockingQueue<>();
     private final BlockingQueue<Long> broken = new LinkedBlockingQueue<>();
     private final Inbox replies = new Inbox();
-    private Loopback loopback;
+    @AutoClose private Loopback loopback;
 
     @Override
     public CompletableFuture<AppendEntriesReplyProto> appendEntriesAsync(
@@ -80,11 +80,6 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
                         new FollowerCommit(),
                         broken::add);
         loopback = new Loopback((_, _, stream) -> service.accept(stream));
-    }
-
-    @AfterEach
-    void close() {
-        loopback.close();
     }
 
     @Test

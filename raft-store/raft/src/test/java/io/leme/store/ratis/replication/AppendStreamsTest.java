@@ -13,7 +13,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("server")
 class AppendStreamsTest {
     private final ManualTicker ticker = new ManualTicker();
-    private Loopback loopback;
+    @AutoClose private Loopback loopback;
     private AppendStreams streams;
 
     @BeforeEach
@@ -31,11 +31,6 @@ class AppendStreamsTest {
         streams =
                 new AppendStreams(
                         (_, listener) -> loopback.open(listener), ticker, _ -> {}, () -> {});
-    }
-
-    @AfterEach
-    void close() {
-        loopback.close();
     }
 
     @Test

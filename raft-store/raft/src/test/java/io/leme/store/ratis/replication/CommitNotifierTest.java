@@ -24,7 +24,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,12 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CommitNotifierTest {
     @TempDir Path directory;
 
-    private final PeerEventLoop loop = new PeerEventLoop(Duration.ZERO);
-
-    @AfterEach
-    void closeLoop() {
-        loop.close();
-    }
+    @AutoClose private final PeerEventLoop loop = new PeerEventLoop(Duration.ZERO);
 
     @Test
     void aFollowerCommitsTheVeryEntryThatItWasToldOfAndAllBefore() throws IOException {

@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.leme.store.ratis.Cluster;
 import io.leme.store.ratis.config.PeerIds;
+import io.leme.store.ratis.fixture.FirstReply;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -18,7 +19,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,30 +95,12 @@ class RaftCallFilterTest {
     private CompletableFuture<AppendEntriesReplyProto> heartbeat(RaftRpcRequestProto header) {
         CompletableFuture<AppendEntriesReplyProto> reply = new CompletableFuture<>();
         RaftServerProtocolServiceGrpc.newStub(channel)
-                .appendEntries(new FirstReply(reply))
+                .appendEntries(new FirstReply<>(reply))
                 .onNext(
                         AppendEntriesRequestProto.newBuilder()
                                 .setServerRequest(header)
                                 .setLeaderTerm(LATE_TERM)
                                 .build());
         return reply;
-    }
-
-    private record FirstReply(CompletableFuture<AppendEntriesReplyProto> reply)
-            implements StreamObserver<AppendEntriesReplyProto> {
-        @Override
-        public void onNext(AppendEntriesReplyProto value) {
-            reply.complete(value);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            reply.completeExceptionally(failure);
-        }
-
-        @Override
-        public void onCompleted() {
-            reply.completeExceptionally(new IllegalStateException("no answer"));
-        }
     }
 }

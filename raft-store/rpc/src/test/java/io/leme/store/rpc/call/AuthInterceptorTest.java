@@ -46,7 +46,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// A member that has applied the log up to entry 9, asked with logins of this and that entry.
@@ -59,7 +59,7 @@ class AuthInterceptorTest {
     private final SimpleTokenProvider tokens =
             new SimpleTokenProvider(Ticker.SYSTEM, Duration.ofMinutes(5));
     private final AtomicReference<AuthState> state = new AtomicReference<>(AUTH_ON);
-    private final LoopbackServer member = member(PATIENCE);
+    @AutoClose private final LoopbackServer member = member(PATIENCE);
 
     /// @param patience how long it waits for a login that it has yet to apply
     private LoopbackServer member(Duration patience) {
@@ -70,11 +70,6 @@ class AuthInterceptorTest {
                         new RenewsAsCaller(callers).bindService()),
                 List.of(new AuthInterceptor(callers, (call, metadata) -> Optional.empty())),
                 1024);
-    }
-
-    @AfterEach
-    void close() {
-        member.close();
     }
 
     @Test

@@ -13,14 +13,14 @@ import io.leme.wire.history.LocateRequest;
 import io.leme.wire.history.LocateResponse;
 import java.nio.file.Path;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Revisions 2 and 3 have no stamp; 4 to 7 are of one size, at the times 40 to 70.
 final class LocationsTest {
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
 
     @BeforeEach
     void write(@TempDir Path root) {
@@ -30,11 +30,6 @@ final class LocationsTest {
         for (long time = 40; time <= 70; time += 10) {
             state.applyAt(time, Author.NONE, StateUnderTest.put("a", "v"));
         }
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

@@ -13,12 +13,12 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.channels.ClosedChannelException;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PacedWriterTest {
-    private final EmbeddedConnection connection = new EmbeddedConnection();
+    @AutoClose private final EmbeddedConnection connection = new EmbeddedConnection();
     private final EmbeddedChannel channel = connection.channel();
     private final byte[] large = new byte[3 * LoopTurns.WRITE_BYTES + 7];
     private boolean scarce;
@@ -27,11 +27,6 @@ class PacedWriterTest {
     void open() {
         new Random(1).nextBytes(large);
         channel.pipeline().addLast(new PacedWriter(channel, new ResponseMemory(0, _ -> scarce)));
-    }
-
-    @AfterEach
-    void close() {
-        connection.close();
     }
 
     @Test

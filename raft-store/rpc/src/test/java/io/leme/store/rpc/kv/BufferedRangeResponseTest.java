@@ -84,7 +84,11 @@ class BufferedRangeResponseTest {
     }
 
     private static RangeResponse answer(int valueBytes, int keys) {
-        RangeResponse.Builder answer = REST.toBuilder();
+        return withKeys(REST.toBuilder(), valueBytes, keys);
+    }
+
+    /// Adds keys whose numbers differ in the length of their encoding.
+    static RangeResponse withKeys(RangeResponse.Builder answer, int valueBytes, int keys) {
         for (int number = 0; number < keys; number++) {
             byte[] value = new byte[valueBytes == 0 ? 0 : valueBytes + number];
             Arrays.fill(value, (byte) number);

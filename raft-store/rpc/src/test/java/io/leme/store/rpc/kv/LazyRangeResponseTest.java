@@ -3,7 +3,6 @@ package io.leme.store.rpc.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreError;
@@ -14,7 +13,6 @@ import io.leme.wire.rpc.ResponseHeader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,18 +103,6 @@ class LazyRangeResponseTest {
     private static RangeResponse answer(int valueBytes) {
         RangeResponse.Builder answer =
                 RangeResponse.newBuilder().setHeader(HEADER).setCount(99).setMore(true);
-        for (int number = 0; number < 20; number++) {
-            byte[] value = new byte[valueBytes == 0 ? 0 : valueBytes + number];
-            Arrays.fill(value, (byte) number);
-            answer.addKvs(
-                    KeyValue.newBuilder()
-                            .setKey(ByteString.copyFromUtf8("key/" + number))
-                            .setValue(ByteString.copyFrom(value))
-                            .setCreateRevision(1L << number)
-                            .setModRevision(Long.MAX_VALUE >>> number)
-                            .setVersion(number)
-                            .setLease(number % 2 == 0 ? 0 : -number));
-        }
-        return answer.build();
+        return BufferedRangeResponseTest.withKeys(answer, valueBytes, 20);
     }
 }

@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /// A client in the same process: what it has not asked for is not on its way to it.
@@ -31,13 +31,10 @@ class LeaseKeepAliveStreamTest {
     private final CompletableFuture<Long> late = new CompletableFuture<>();
     private final List<Runnable> afterReorderDelay = new ArrayList<>();
     private final CompletableFuture<Status> closed = new CompletableFuture<>();
+
+    @AutoClose
     private final LoopbackServer member =
             LoopbackServer.open(List.of(new Renewing().bindService()), List.of(), 1024);
-
-    @AfterEach
-    void close() {
-        member.close();
-    }
 
     @Test
     void requestsWaitWhileTheClientDoesNotReadTheAnswers() {

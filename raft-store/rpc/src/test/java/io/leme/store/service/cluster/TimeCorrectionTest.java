@@ -22,7 +22,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ final class TimeCorrectionTest {
     private static final long YEAR = Duration.ofDays(365).toMillis();
 
     @TempDir private Path root;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private TimeCorrection correction;
     private long elapsed = MINUTE;
     private long error;
@@ -46,11 +46,6 @@ final class TimeCorrectionTest {
         state = new StateUnderTest(root, HeapBackend::open);
         state.useStamps();
         start();
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @ParameterizedTest

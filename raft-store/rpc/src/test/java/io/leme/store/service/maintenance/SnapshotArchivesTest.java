@@ -32,7 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,7 +41,7 @@ class SnapshotArchivesTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     @TempDir Path directory;
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private SnapshotArchives snapshots;
 
     /// A client that stays connected.
@@ -77,11 +77,6 @@ class SnapshotArchivesTest {
                         },
                         directory.resolve("backups"));
         state.apply(put("a", "1"));
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,7 @@ class SpaceScanTest {
 
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private final List<Duration> rests = new ArrayList<>();
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private long nanos;
     private long stepNanos = 1_000_000;
     private boolean overloaded;
@@ -48,11 +48,6 @@ class SpaceScanTest {
     void open(@TempDir Path root) {
         state = new StateUnderTest(root, BackendKind.HEAP.factory());
         state.useStamps();
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +37,7 @@ final class EventIndexTest {
 
     private final Random random = new Random(Long.getLong("model.seed", 1));
     private final RecentPages pages = new RecentPages();
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private int scans;
     private int eventLookups;
 
@@ -47,11 +47,6 @@ final class EventIndexTest {
     void open() {
         state = new StateUnderTest(root, BackendKind.MEMTABLE.factory());
         state.useStamps();
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

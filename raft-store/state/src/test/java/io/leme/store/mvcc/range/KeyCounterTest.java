@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.NavigableSet;
 import java.util.Random;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,18 +26,13 @@ class KeyCounterTest {
     @TempDir private Path root;
     private final Random random = new Random(7);
     private final NavigableSet<Bytes> naive = new TreeSet<>();
-    private Backend backend;
+    @AutoClose private Backend backend;
     private KeyCounter counter;
 
     @BeforeEach
     void open() {
         backend = HeapBackend.open(root);
         counter = KeyCounter.of(backend, MOST_KEYS);
-    }
-
-    @AfterEach
-    void close() {
-        backend.close();
     }
 
     @Test

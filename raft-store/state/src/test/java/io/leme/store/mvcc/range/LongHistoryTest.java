@@ -145,15 +145,7 @@ final class LongHistoryTest {
     }
 
     private static Range at(KeyInterval keys, long revision) {
-        return new Range(
-                keys,
-                0,
-                revision,
-                Range.SortOrder.NONE,
-                Range.SortTarget.KEY,
-                false,
-                false,
-                Range.RevisionBounds.NONE);
+        return Range.of(keys).atRevision(revision);
     }
 
     /// The revisions at which the stored lifetimes have ended.

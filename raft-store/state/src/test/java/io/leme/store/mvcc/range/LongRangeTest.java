@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ final class LongRangeTest {
     @TempDir private Path root;
     private final RecentPages pages = new RecentPages();
     private final Random random = new Random(5);
-    private StateUnderTest state;
+    @AutoClose private StateUnderTest state;
     private long visitedRows;
 
     @BeforeEach
@@ -47,11 +47,6 @@ final class LongRangeTest {
         for (int first = 0; first < KEYS; first += 500) {
             putAll(first, 500);
         }
-    }
-
-    @AfterEach
-    void close() {
-        state.close();
     }
 
     @Test

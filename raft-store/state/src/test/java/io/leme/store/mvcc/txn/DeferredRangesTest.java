@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +50,7 @@ final class DeferredRangesTest {
     private static final String LARGE = "x".repeat((1 << 20) - 152);
 
     @TempDir private Path root;
-    private Backend backend;
+    @AutoClose private Backend backend;
     private KeySpaceWriter keys;
     private long visitedRows;
 
@@ -70,11 +70,6 @@ final class DeferredRangesTest {
                         KeyCounter.of(backend),
                         new LeaseTable(rows),
                         StatePosition.read(backend));
-    }
-
-    @AfterEach
-    void close() {
-        backend.close();
     }
 
     @Test

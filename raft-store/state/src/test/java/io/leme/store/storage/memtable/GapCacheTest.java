@@ -11,7 +11,7 @@ import io.leme.store.storage.Table;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ final class GapCacheTest {
     private static final RowRange ALL = new RowRange(key(0), null);
 
     private final GapCache cache = new GapCache(Table.LIVE);
-    private Backend engine;
+    @AutoClose private Backend engine;
 
     @BeforeEach
     void open(@TempDir Path root) {
@@ -31,11 +31,6 @@ final class GapCacheTest {
             batch.delete(Table.LIVE, key(i));
         }
         engine.write(batch);
-    }
-
-    @AfterEach
-    void close() {
-        engine.close();
     }
 
     @Test

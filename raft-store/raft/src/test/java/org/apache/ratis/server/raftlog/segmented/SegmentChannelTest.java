@@ -22,7 +22,7 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SegmentChannelTest {
     @TempDir private Path directory;
     private Path file;
-    private SegmentedRaftLogOutputStream segment;
+    @AutoClose private SegmentedRaftLogOutputStream segment;
     private final List<LogEntryProto> written = new ArrayList<>();
     private long bytes = SegmentedRaftLogFormat.getHeaderLength();
 
@@ -41,11 +41,6 @@ final class SegmentChannelTest {
                 new SegmentedRaftLogOutputStream(
                         file.toFile(), false, 8 << 20, 1, ByteBuffer.allocate(1 << 20));
         SegmentChannel.useIn(segment);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        segment.close();
     }
 
     @Test
