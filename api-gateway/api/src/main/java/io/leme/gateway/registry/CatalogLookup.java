@@ -53,12 +53,7 @@ public record CatalogLookup(Supplier<ResourceCatalog> catalog)
     @Override
     public OptionalLong edit(
             GroupVersionResource resource, NamespacedName name, Consumer<ObjectNode> edit) {
-        ObjectPatch patch =
-                current -> {
-                    ObjectNode edited = current.deepCopy();
-                    edit.accept(edited);
-                    return edited;
-                };
+        ObjectPatch patch = ObjectPatch.editing(edit);
         try {
             Resource.Written written =
                     catalog.get()

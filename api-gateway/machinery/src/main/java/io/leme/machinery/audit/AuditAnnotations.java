@@ -25,11 +25,6 @@ public final class AuditAnnotations {
         return CURRENT.orElse(DISCARDED);
     }
 
-    /// Annotations that discard what is added.
-    public static AuditAnnotations discarded() {
-        return DISCARDED;
-    }
-
     /// Does the work with these annotations as the [#current] ones.
     public <T> T around(Supplier<T> work) {
         return ScopedValue.where(CURRENT, this).call(work::get);

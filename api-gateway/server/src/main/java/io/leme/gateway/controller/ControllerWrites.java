@@ -1,15 +1,12 @@
 package io.leme.gateway.controller;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
-import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import java.util.function.Consumer;
 
 /// Write operations that the built-in controllers share.
 public final class ControllerWrites {
@@ -18,15 +15,6 @@ public final class ControllerWrites {
             WriteOptions.DEFAULT.managedBy("kube-controller-manager");
 
     private ControllerWrites() {}
-
-    /// A patch that applies a change to a copy of the object.
-    public static ObjectPatch editing(Consumer<ObjectNode> change) {
-        return current -> {
-            ObjectNode changed = current.deepCopy();
-            change.accept(changed);
-            return changed;
-        };
-    }
 
     /// Deletes an object, unless it is gone or does not meet the preconditions in the options.
     ///

@@ -18,7 +18,6 @@ import io.leme.gateway.config.OpenIdSettings;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ReloadedFile;
-import io.leme.gateway.controller.ControllerWrites;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.openid.AuthenticationFile;
 import io.leme.gateway.openid.OpenIdAuthenticator;
@@ -208,7 +207,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                 return;
             }
             ObjectPatch patch =
-                    ControllerWrites.editing(
+                    ObjectPatch.editing(
                             copy -> copy.withObject("/metadata/labels").put(key, value));
             try {
                 objects.catalog()

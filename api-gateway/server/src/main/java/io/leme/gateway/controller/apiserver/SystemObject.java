@@ -67,7 +67,7 @@ record SystemObject(Resource resource, NamespacedName name) {
     /// @param change is repeated if another server has written the object meanwhile
     /// @return its state, read only
     ObjectNode maintain(Consumer<ObjectNode> change) {
-        ObjectPatch patch = ControllerWrites.editing(change);
+        ObjectPatch patch = ObjectPatch.editing(change);
         ObjectNode stored = ensure(change);
         return patch.apply(stored).equals(stored)
                 ? stored

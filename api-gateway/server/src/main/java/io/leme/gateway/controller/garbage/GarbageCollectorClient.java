@@ -259,7 +259,7 @@ final class GarbageCollectorClient {
     /// Changes the object if it still has the uid of the node.
     private void change(OwnerGraphNode node, Consumer<ObjectNode> edit) {
         ObjectPatch patch =
-                ControllerWrites.editing(object -> {
+                ObjectPatch.editing(object -> {
                     requireSame(node, object);
                     edit.accept(object);
                 });
