@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,8 +20,7 @@ class CompactTreeTest {
         String text =
                 "{'a':{'x':1,'y':[]},'b':{'x':1,'y':[]},'c':{'y':[],'x':1},"
                         + "'d':[1.5,'1',{},null,'null',['v','k'],{'k':'v'}]}";
-        JsonNode source =
-                JsonText.parseStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        JsonNode source = JsonText.parseStored(SingleQuotedJson.bytes(text));
 
         JsonNode copy = new CompactTree.Interner().copy(source);
 

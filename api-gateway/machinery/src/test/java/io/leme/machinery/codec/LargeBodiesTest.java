@@ -1,6 +1,7 @@
 package io.leme.machinery.codec;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.bytes;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,6 @@ import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
-import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -123,10 +123,6 @@ class LargeBodiesTest {
         return new ObjectDecoder(SCHEMAS).decode(format, bytes(text), POD, FieldValidation.WARN);
     }
 
-    private static byte[] bytes(String text) {
-        return text.replace('\'', '"').getBytes(UTF_8);
-    }
-
     private static <T> T charged(Supplier<T> work) {
         try (Reservation memory =
                 new MemoryBudget(8 << 20, System::nanoTime).requests().open(() -> {})) {
@@ -135,9 +131,6 @@ class LargeBodiesTest {
     }
 
     private static void assertTooLarge(Supplier<?> work) {
-        assertThatThrownBy(() -> charged(work))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused -> assertThat(refused.status().code()).isEqualTo(413));
+        assertThat(refusalOf(() -> charged(work)).code()).isEqualTo(413);
     }
 }

@@ -1,7 +1,6 @@
 package io.leme.machinery.codec;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,11 +9,11 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.syntax.YamlReader;
 import io.leme.machinery.codec.text.LazyTree;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,20 +28,15 @@ public final class SampleObjects {
     static final ProtobufWriter WRITER = new ProtobufWriter(SCHEMAS);
 
     /// One document for each object.
-    static final List<String> YAML = read();
+    static final List<String> YAML =
+            List.of(
+                    BundledText.read(SampleObjects.class, "protobuf-objects.yaml")
+                            .split("(?m)^---\n"));
 
     private static final List<GroupVersionKind> KINDS =
             trees().stream().map(GroupVersionKind::of).toList();
 
     private SampleObjects() {}
-
-    private static List<String> read() {
-        try (InputStream file = SampleObjects.class.getResourceAsStream("protobuf-objects.yaml")) {
-            return List.of(new String(file.readAllBytes(), UTF_8).split("(?m)^---\n"));
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-    }
 
     /// The first is a Deployment.
     public static List<ObjectNode> trees() {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.codec.schema.SharedSchemas;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,7 +72,7 @@ class WrongTypesTest {
     }
 
     private JsonNode decode(String json) {
-        byte[] body = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        byte[] body = SingleQuotedJson.bytes(json);
         return decoder.decode(BodyFormat.JSON, body, POD, FieldValidation.STRICT).object();
     }
 }

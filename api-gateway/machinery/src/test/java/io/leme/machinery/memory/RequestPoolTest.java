@@ -1,10 +1,10 @@
 package io.leme.machinery.memory;
 
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -76,10 +76,7 @@ class RequestPoolTest {
 
     @Test
     void whatCanNeverFitIsRefusedAtOnce() {
-        assertThatThrownBy(() -> holding("a", 15 * MB))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refusal -> assertThat(refusal.status().code()).isEqualTo(413));
+        assertThat(refusalOf(() -> holding("a", 15 * MB)).code()).isEqualTo(413);
         holding("a", 14 * MB).close();
         assertThat(pool.usedBytes()).isZero();
     }

@@ -1,5 +1,6 @@
 package io.leme.machinery.meta;
 
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,7 +9,7 @@ import io.leme.machinery.meta.option.QueryParameters;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.selector.FieldRequirement;
 import io.leme.machinery.meta.selector.FieldSelector;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -18,20 +19,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OptionsTest {
     @Test
     void listOptionsThatContradictEachOtherAreInvalid() {
-        assertThatThrownBy(
-                        () -> ListOptions.forList(query(Map.of("resourceVersionMatch", "Exact"))))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused -> {
-                            assertThat(refused.status().code()).isEqualTo(422);
-                            assertThat(refused.status().message())
-                                    .isEqualTo(
-                                            "ListOptions.meta.k8s.io \"\" is invalid: "
-                                                    + "resourceVersionMatch: Forbidden:"
-                                                    + " resourceVersionMatch is forbidden "
-                                                    + "unless resourceVersion is"
-                                                    + " provided");
-                        });
+        ApiStatus refused =
+                refusalOf(
+                        () -> ListOptions.forList(query(Map.of("resourceVersionMatch", "Exact"))));
+        assertThat(refused.code()).isEqualTo(422);
+        assertThat(refused.message())
+                .isEqualTo(
+                        "ListOptions.meta.k8s.io \"\" is invalid: resourceVersionMatch: Forbidden:"
+                                + " resourceVersionMatch is forbidden "
+                                + "unless resourceVersion is provided");
         assertThatThrownBy(() -> ListOptions.forList(query(Map.of("sendInitialEvents", "true"))))
                 .hasMessageContaining("sendInitialEvents is forbidden for list");
         assertThatThrownBy(() -> ListOptions.forWatch(query(Map.of("sendInitialEvents", "true"))))

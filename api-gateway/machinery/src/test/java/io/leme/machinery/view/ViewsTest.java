@@ -1,21 +1,15 @@
 package io.leme.machinery.view;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.machinery.meta.NamespacedName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ViewsTest {
-    private static final ObjectMapper JSON = new ObjectMapper();
-
-    private static JsonNode json(String text) throws JsonProcessingException {
-        return JSON.readTree(text.replace('\'', '"'));
-    }
 
     @Test
     void constantsAreSpeltAsInTheApi() {

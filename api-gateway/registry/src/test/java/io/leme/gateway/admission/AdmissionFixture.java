@@ -1,14 +1,12 @@
 package io.leme.gateway.admission;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersion;
@@ -16,10 +14,8 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The resource engine with admission plugins, and a user whose requests they see.
@@ -34,14 +30,7 @@ public abstract class AdmissionFixture extends EngineFixture {
 
     /// Serves all kinds with these plugins.
     protected void use(AdmissionPlugin... plugins) {
-        current.set(
-                BuiltInKinds.catalog(
-                        new ResourceDependencies(
-                                new KindSchemas(schemas),
-                                new AdmissionChain(List.of(plugins)),
-                                InstantSource.fixed(NOW),
-                                new Random(7)),
-                        stores));
+        current.set(builtInCatalog(stores, NOW, plugins));
     }
 
     /// Creates an object in the namespace `default`, or without one if its kind has none.

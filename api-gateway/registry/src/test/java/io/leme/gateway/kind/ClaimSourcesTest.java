@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
-import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.meta.option.WriteOptions;
-import java.nio.charset.StandardCharsets;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,21 +53,14 @@ class ClaimSourcesTest extends EngineFixture {
                         + NEEDED
                         + ",'volumeMode':'Filesystem',"
                         + "'dataSource':{%s'kind':'%s','name':'n'}}}".formatted(group, kind);
-        keys.put(
-                "/registry/persistentvolumeclaims/default/c",
-                stored.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                0);
+        keys.put("/registry/persistentvolumeclaims/default/c", SingleQuotedJson.bytes(stored), 0);
 
         JsonNode spec =
-                claims.patch(
-                                RequestContext.GATEWAY,
+                mergePatch(
+                                claims,
                                 name("default", "c"),
                                 "",
-                                read(
-                                        PatchType.MERGE_PATCH,
-                                        "{'metadata':{'labels':{'a':'b'}},'spec':{}}"),
-                                WriteOptions.DEFAULT)
-                        .object()
+                                "{'metadata':{'labels':{'a':'b'}},'spec':{}}")
                         .tree()
                         .path("spec");
 

@@ -4,19 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.ObjectDecoder;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,14 +65,7 @@ class CustomValuesTest extends EngineFixture {
                         + "'type':'object','properties':{'spec':{'type':'object','properties':{"
                         + PROPERTIES
                         + "}}}}}}]}}");
-        controller =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD);
+        controller = serveCustomKinds(current::set);
     }
 
     @AfterEach
@@ -175,7 +166,7 @@ class CustomValuesTest extends EngineFixture {
                 new ObjectDecoder(served.dependencies().schemas())
                         .decode(
                                 BodyFormat.JSON,
-                                body.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
+                                SingleQuotedJson.bytes(body),
                                 KIND,
                                 FieldValidation.IGNORE)
                         .object();

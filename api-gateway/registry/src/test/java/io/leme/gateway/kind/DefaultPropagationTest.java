@@ -3,10 +3,8 @@ package io.leme.gateway.kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.registry.DeleteResult;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,8 +32,7 @@ class DefaultPropagationTest extends EngineFixture {
                                 + (more == null ? "" : more)
                                 + "}}}}");
 
-        DeleteResult first =
-                owners.delete(RequestContext.GATEWAY, owner.name(), ApiDeleteOptions.DEFAULT);
+        DeleteResult first = GatewayWrites.delete(owners, owner.name());
 
         if (orphans) {
             assertThat(first)

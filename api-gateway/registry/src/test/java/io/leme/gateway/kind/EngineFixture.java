@@ -1,20 +1,21 @@
 package io.leme.gateway.kind;
 
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.config.Activity;
+import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.kind.network.ServiceNetwork;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
-import io.leme.gateway.storage.keyed.KeyObjectStore;
+import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.codec.patch.PatchReader;
@@ -22,21 +23,22 @@ import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.QueryParameters;
 import io.leme.machinery.meta.option.WriteOptions;
-import io.leme.machinery.meta.status.ApiException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 
 /// The engine with the strategies of the built-in kinds, on a store of the heap.
@@ -50,17 +52,9 @@ public abstract class EngineFixture {
 
     protected final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
     protected final HeapKeySpace keys = new HeapKeySpace();
-    protected final ObjectStores stores = type -> new KeyObjectStore(keys, type, System::nanoTime);
+    protected final ObjectStores stores = keys::objectStore;
     protected final BuiltInKinds.Served served =
-            BuiltInKinds.serve(
-                    new ResourceDependencies(
-                            new KindSchemas(schemas),
-                            new AdmissionChain(List.of()),
-                            () -> now,
-                            new Random(7)),
-                    stores,
-                    ServiceNetwork.STANDARD,
-                    Map.of());
+            BuiltInKinds.serve(dependencies(() -> now), stores, ServiceNetwork.STANDARD, Map.of());
     public final ResourceCatalog catalog = served.catalog();
 
     protected final Resource namespaces = resource("", "namespaces");
@@ -68,6 +62,33 @@ public abstract class EngineFixture {
     protected final Resource secrets = resource("", "secrets");
     protected final Resource leases = resource("coordination.k8s.io", "leases");
     protected final Resource events = resource("", "events");
+
+    /// The built-in kinds with these admission plugins and a fixed clock.
+    public static ResourceCatalog builtInCatalog(
+            ObjectStores stores, Instant now, AdmissionPlugin... plugins) {
+        return BuiltInKinds.catalog(dependencies(InstantSource.fixed(now), plugins), stores);
+    }
+
+    private static ResourceDependencies dependencies(
+            InstantSource clock, AdmissionPlugin... plugins) {
+        return new ResourceDependencies(
+                new KindSchemas(SharedSchemas.BUILT_IN),
+                new AdmissionChain(List.of(plugins)),
+                clock,
+                new Random(7));
+    }
+
+    /// @param published receives each new catalog of built-in and custom kinds
+    protected CustomResourceDefinitionController serveCustomKinds(
+            Consumer<ResourceCatalog> published) {
+        return CustomResourceDefinitionController.start(
+                catalog,
+                served.dependencies(),
+                stores,
+                new NoServices(),
+                published,
+                Activity.STANDARD);
+    }
 
     protected void advance(Duration time) {
         now = now.plus(time);
@@ -87,37 +108,45 @@ public abstract class EngineFixture {
         return catalog.find(new GroupVersionResource(group, "v1", plural)).orElseThrow();
     }
 
+    /// @param title in the form of [#titleOf]
+    Resource resourceTitled(String title) {
+        return catalog.all().stream()
+                .filter(each -> titleOf(each).equals(title))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// `GROUP/VERSION PLURAL`, as files of cases name a resource.
+    static String titleOf(Resource resource) {
+        return resource.definition().kind().groupVersion()
+                + " "
+                + resource.definition().resource().resource();
+    }
+
     protected ApiObject create(Resource resource, String json) {
         return createIn(resource, "default", json);
     }
 
     protected ApiObject createIn(Resource resource, String namespace, String json) {
-        return resource.create(RequestContext.GATEWAY, namespace, tree(json), WriteOptions.DEFAULT);
+        return GatewayWrites.create(resource, namespace, tree(json));
     }
 
     protected ApiObject update(Resource resource, ApiObject object, String json) {
-        return resource.update(
-                        RequestContext.GATEWAY, object.name(), "", tree(json), WriteOptions.DEFAULT)
-                .object();
+        return GatewayWrites.update(resource, object.name(), "", tree(json));
     }
 
     protected ApiObject patch(ApiObject object, PatchType type, String json) {
-        return configMaps
-                .patch(
-                        RequestContext.GATEWAY,
-                        object.name(),
-                        "",
-                        read(type, json),
-                        WriteOptions.DEFAULT)
-                .object();
+        return GatewayWrites.patch(configMaps, object.name(), "", read(type, json));
+    }
+
+    protected ApiObject mergePatch(
+            Resource resource, NamespacedName name, String subresource, String json) {
+        return GatewayWrites.patch(resource, name, subresource, read(PatchType.MERGE_PATCH, json));
     }
 
     protected ObjectPatch read(PatchType type, String json) {
         return new PatchReader(schemas)
-                .read(
-                        type,
-                        json.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                        configMaps.definition().kind());
+                .read(type, SingleQuotedJson.bytes(json), configMaps.definition().kind());
     }
 
     protected static ListOptions select(String fields) {
@@ -137,20 +166,12 @@ public abstract class EngineFixture {
     }
 
     protected static ObjectNode tree(String json) {
-        try {
-            return (ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
+        return SingleQuotedJson.tree(json);
     }
 
     protected static void assertRefused(int code, String message, Runnable action) {
-        assertThatThrownBy(action::run)
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused -> {
-                            assertThat(refused.status().message()).isEqualTo(message);
-                            assertThat(refused.status().code()).isEqualTo(code);
-                        });
+        ApiStatus refused = refusalOf(action::run);
+        assertThat(refused.message()).isEqualTo(message);
+        assertThat(refused.code()).isEqualTo(code);
     }
 }

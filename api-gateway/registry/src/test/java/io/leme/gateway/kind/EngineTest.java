@@ -107,13 +107,7 @@ class EngineTest extends EngineFixture {
                 "Operation cannot be fulfilled on configmaps \"a\": the object has been "
                         + "modified; please apply your"
                         + " changes to the latest version and try again",
-                () ->
-                        configMaps.update(
-                                RequestContext.GATEWAY,
-                                first.name(),
-                                "",
-                                stale,
-                                WriteOptions.DEFAULT));
+                () -> GatewayWrites.update(configMaps, first.name(), "", stale));
         assertThat(configMaps.get(first.name(), "").tree().at("/data/k").asText()).isEqualTo("2");
     }
 
@@ -151,13 +145,7 @@ class EngineTest extends EngineFixture {
         assertRefused(
                 404,
                 "configmaps \"b\" not found",
-                () ->
-                        configMaps.patch(
-                                RequestContext.GATEWAY,
-                                name("default", "b"),
-                                "",
-                                read(PatchType.MERGE_PATCH, "{}"),
-                                WriteOptions.DEFAULT));
+                () -> mergePatch(configMaps, name("default", "b"), "", "{}"));
     }
 
     @Test
@@ -177,8 +165,7 @@ class EngineTest extends EngineFixture {
                                 created.name(),
                                 new ApiDeleteOptions(
                                         false, "other", "", Optional.empty(), Optional.empty())));
-        DeleteResult deleted =
-                configMaps.delete(RequestContext.GATEWAY, created.name(), ApiDeleteOptions.DEFAULT);
+        DeleteResult deleted = GatewayWrites.delete(configMaps, created.name());
 
         assertThat(deleted)
                 .isInstanceOfSatisfying(
@@ -191,17 +178,14 @@ class EngineTest extends EngineFixture {
         assertRefused(
                 404,
                 "configmaps \"a\" not found",
-                () ->
-                        configMaps.delete(
-                                RequestContext.GATEWAY, created.name(), ApiDeleteOptions.DEFAULT));
+                () -> GatewayWrites.delete(configMaps, created.name()));
     }
 
     @Test
     void anObjectWithFinalizersGoesWithItsLastOne() {
         ApiObject created = create(configMaps, "{'metadata':{'name':'a','finalizers':['x.io/y']}}");
 
-        DeleteResult waiting =
-                configMaps.delete(RequestContext.GATEWAY, created.name(), ApiDeleteOptions.DEFAULT);
+        DeleteResult waiting = GatewayWrites.delete(configMaps, created.name());
 
         assertThat(waiting)
                 .isInstanceOfSatisfying(

@@ -1,13 +1,13 @@
 package io.leme.gateway.kind;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,7 +28,8 @@ class LargeErrorsTest extends EngineFixture {
                         "'name':'a','ownerReferences':[" + repeated(owner, MANY) + "]",
                         "'name':'a','finalizers':[" + repeated("'f#'", MANY) + "]",
                         "'name':'" + "N".repeat(500_000) + "'")) {
-            ApiStatus status = refusal(() -> create(configMaps, "{'metadata':{" + metadata + "}}"));
+            ApiStatus status =
+                    refusalOf(() -> create(configMaps, "{'metadata':{" + metadata + "}}"));
 
             assertThat(status.code()).isEqualTo(422);
             assertThat(status.details().causes()).isNotEmpty();
@@ -40,7 +41,7 @@ class LargeErrorsTest extends EngineFixture {
     void fortyCausesStayWhole() {
         String map = "{'metadata':{'name':'a','labels':{" + repeated("'!#':''", 40) + "}}}";
 
-        ApiStatus status = refusal(() -> create(configMaps, map));
+        ApiStatus status = refusalOf(() -> create(configMaps, map));
 
         assertThat(status.details().causes())
                 .hasSize(40)
@@ -57,7 +58,7 @@ class LargeErrorsTest extends EngineFixture {
         NamespacedName name = create(configMaps, map).name();
 
         ApiStatus status =
-                refusal(() ->
+                refusalOf(() ->
                         configMaps.apply(
                                 RequestContext.GATEWAY,
                                 name,
@@ -77,7 +78,7 @@ class LargeErrorsTest extends EngineFixture {
 
             String next = template("t" + count, containers + ",{'name':'new'}");
 
-            assertThat(refusal(() -> update(templates, stored, next)).code()).isEqualTo(422);
+            assertThat(refusalOf(() -> update(templates, stored, next)).code()).isEqualTo(422);
         }
     }
 
@@ -90,14 +91,14 @@ class LargeErrorsTest extends EngineFixture {
         update(templates, stored, template("t", container.replace("'i'", "'other'")));
         String next = template("t", container.replace('A', 'B'));
 
-        assertThat(refusal(() -> update(templates, stored, next)).code()).isEqualTo(422);
+        assertThat(refusalOf(() -> update(templates, stored, next)).code()).isEqualTo(422);
     }
 
     @Test
     void aValidationStopsAtTheLimit() {
         String pod = template("t", repeated("{}", MANY));
 
-        assertThat(refusal(() -> create(templates, pod)).message())
+        assertThat(refusalOf(() -> create(templates, pod)).message())
                 .endsWith("and at least 996 more]");
     }
 
@@ -120,7 +121,7 @@ class LargeErrorsTest extends EngineFixture {
     private ApiObject store(String name, String containers) {
         keys.put(
                 "/registry/podtemplates/default/" + name,
-                template(name, containers).replace('\'', '"').getBytes(UTF_8),
+                SingleQuotedJson.bytes(template(name, containers)),
                 0);
         return templates.get(name("default", name), "");
     }
@@ -135,14 +136,5 @@ class LargeErrorsTest extends EngineFixture {
         return IntStream.range(0, count)
                 .mapToObj(i -> entry.replace("#", "" + i))
                 .collect(Collectors.joining(","));
-    }
-
-    private static ApiStatus refusal(Runnable write) {
-        try {
-            write.run();
-        } catch (ApiException refused) {
-            return refused.status();
-        }
-        throw new AssertionError("the write was accepted");
     }
 }

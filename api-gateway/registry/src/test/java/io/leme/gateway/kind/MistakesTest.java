@@ -7,17 +7,13 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -42,11 +38,11 @@ class MistakesTest extends EngineFixture {
                 "resource-mistakes.txt",
                 "update-mistakes.txt"
             })
-    void everyMistakeIsToldAsKubernetesTellsIt(String file) throws IOException {
+    void everyMistakeIsToldAsKubernetesTellsIt(String file) {
         List<String> differences = new ArrayList<>();
         Resource resource = configMaps;
         ObjectNode right = tree("{}");
-        for (String paragraph : story(file).split("\n\n+")) {
+        for (String paragraph : BundledText.read(MistakesTest.class, file).split("\n\n+")) {
             List<String> lines = paragraph.lines().filter(each -> !each.startsWith("#")).toList();
             if (lines.isEmpty()) {
                 continue;
@@ -108,19 +104,13 @@ class MistakesTest extends EngineFixture {
         String namespace = resource.definition().namespaced() ? "default" : "";
         try {
             if (later) {
-                ApiObject made =
-                        resource.create(
-                                RequestContext.GATEWAY,
-                                namespace,
-                                right.deepCopy(),
-                                WriteOptions.DEFAULT);
+                ApiObject made = GatewayWrites.create(resource, namespace, right.deepCopy());
                 try {
-                    resource.patch(
-                            RequestContext.GATEWAY,
+                    mergePatch(
+                            resource,
                             made.name(),
                             tree(json).has("status") ? "status" : named,
-                            read(PatchType.MERGE_PATCH, json),
-                            WriteOptions.DEFAULT);
+                            json);
                 } finally {
                     resource.delete(
                             RequestContext.GATEWAY, made.name(), ApiDeleteOptions.BACKGROUND);
@@ -149,11 +139,5 @@ class MistakesTest extends EngineFixture {
     private static String shortened(String message) {
         int end = message.indexOf(REGEX);
         return end < 0 || !message.contains("regex used") ? message : message.substring(0, end);
-    }
-
-    private static String story(String file) throws IOException {
-        try (InputStream in = MistakesTest.class.getResourceAsStream(file)) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

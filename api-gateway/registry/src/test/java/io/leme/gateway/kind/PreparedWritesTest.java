@@ -5,13 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
-import io.leme.machinery.meta.option.WriteOptions;
-import java.nio.charset.StandardCharsets;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,11 +136,7 @@ class PreparedWritesTest extends EngineFixture {
     void aSystemPriorityClassStays() {
         Resource classes = resource("scheduling.k8s.io", "priorityclasses");
 
-        assertThatThrownBy(() ->
-                        classes.delete(
-                                RequestContext.GATEWAY,
-                                name("", "system-node-critical"),
-                                ApiDeleteOptions.DEFAULT))
+        assertThatThrownBy(() -> GatewayWrites.delete(classes, name("", "system-node-critical")))
                 .hasMessageEndingWith("this is a system priority class and cannot be deleted");
     }
 
@@ -210,10 +202,7 @@ class PreparedWritesTest extends EngineFixture {
 
     private void store(String plural, String json) {
         String object = json.replace("%s", "'name':'old','namespace':'default','uid':'u'");
-        keys.put(
-                "/registry/" + plural + "/default/old",
-                object.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                0);
+        keys.put("/registry/" + plural + "/default/old", SingleQuotedJson.bytes(object), 0);
     }
 
     private JsonNode status(Resource resource, ApiObject object, String patch) {
@@ -221,13 +210,6 @@ class PreparedWritesTest extends EngineFixture {
     }
 
     private JsonNode write(Resource resource, ApiObject object, String subresource, String patch) {
-        return resource.patch(
-                        RequestContext.GATEWAY,
-                        object.name(),
-                        subresource,
-                        read(PatchType.MERGE_PATCH, patch),
-                        WriteOptions.DEFAULT)
-                .object()
-                .tree();
+        return mergePatch(resource, object.name(), subresource, patch).tree();
     }
 }

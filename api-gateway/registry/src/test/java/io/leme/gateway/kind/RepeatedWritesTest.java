@@ -8,17 +8,15 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,14 +39,8 @@ class RepeatedWritesTest extends EngineFixture {
 
         ApiObject second = apply(sample);
         ApiObject replaced =
-                sample.resource(this)
-                        .update(
-                                RequestContext.GATEWAY,
-                                second.name(),
-                                "",
-                                second.copy(),
-                                WriteOptions.DEFAULT)
-                        .object();
+                GatewayWrites.update(
+                        resourceTitled(sample.kind()), second.name(), "", second.copy());
 
         assertThat(second.resourceVersion()).isEqualTo(first.resourceVersion());
         assertThat(replaced.resourceVersion()).isEqualTo(first.resourceVersion());
@@ -69,7 +61,7 @@ class RepeatedWritesTest extends EngineFixture {
     }
 
     private ApiObject apply(Sample sample) {
-        Resource resource = sample.resource(this);
+        Resource resource = resourceTitled(sample.kind());
         ObjectNode object = sample.object().deepCopy();
         object.put("kind", resource.definition().kind().kind());
         object.put("apiVersion", resource.definition().kind().apiVersion());
@@ -88,16 +80,6 @@ class RepeatedWritesTest extends EngineFixture {
 
     /// @param kind `GROUP/VERSION PLURAL`
     record Sample(String kind, String name, ObjectNode object) {
-        Resource resource(EngineFixture engine) {
-            return engine.catalog.all().stream()
-                    .filter(each -> {
-                        var served = each.definition().resource();
-                        return (served.groupVersion() + " " + served.resource()).equals(kind);
-                    })
-                    .findFirst()
-                    .orElseThrow();
-        }
-
         @Override
         public String toString() {
             return kind;
@@ -106,15 +88,12 @@ class RepeatedWritesTest extends EngineFixture {
 
     private static Stream<Sample> objects() throws IOException {
         List<Sample> samples = new ArrayList<>();
-        try (InputStream in = RepeatedWritesTest.class.getResourceAsStream("objects.txt")) {
-            byte[] bytes = Objects.requireNonNull(in).readAllBytes();
-            String text = new String(bytes, StandardCharsets.UTF_8);
-            for (String block : text.substring(text.indexOf("\n> ") + 1).split("(?m)^> ")) {
-                if (!block.isEmpty()) {
-                    String[] head = block.lines().findFirst().orElseThrow().split(" ");
-                    var object = (ObjectNode) YAML.readTree(block.substring(block.indexOf('\n')));
-                    samples.add(new Sample(head[0] + " " + head[1], head[2], object));
-                }
+        String text = BundledText.read(RepeatedWritesTest.class, "objects.txt");
+        for (String block : text.substring(text.indexOf("\n> ") + 1).split("(?m)^> ")) {
+            if (!block.isEmpty()) {
+                String[] head = block.lines().findFirst().orElseThrow().split(" ");
+                var object = (ObjectNode) YAML.readTree(block.substring(block.indexOf('\n')));
+                samples.add(new Sample(head[0] + " " + head[1], head[2], object));
             }
         }
         return samples.stream();

@@ -1,22 +1,19 @@
 package io.leme.gateway.kind;
 
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.WriteOptions;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -48,21 +45,11 @@ class ScaleRefusalsTest extends EngineFixture {
             assertRefused(
                     400,
                     field + " cannot be empty",
-                    () ->
-                            boats.patch(
-                                    RequestContext.GATEWAY,
-                                    name,
-                                    "scale",
-                                    ObjectNode::deepCopy,
-                                    WriteOptions.DEFAULT));
+                    () -> GatewayWrites.patch(boats, name, "scale", ObjectNode::deepCopy));
 
             ObjectPatch resize =
-                    scale -> {
-                        ObjectNode changed = scale.deepCopy();
-                        changed.withObject("/spec").put("replicas", wanted);
-                        return changed;
-                    };
-            boats.patch(RequestContext.GATEWAY, name, "scale", resize, WriteOptions.DEFAULT);
+                    ObjectPatch.editing(scale -> scale.withObject("/spec").put("replicas", wanted));
+            GatewayWrites.patch(boats, name, "scale", resize);
             assertThat(boats.get(name, "scale", "").tree().at("/spec/replicas").asInt())
                     .isEqualTo(wanted);
         });
@@ -87,14 +74,7 @@ class ScaleRefusalsTest extends EngineFixture {
 
     private void withBoats(Consumer<Resource> test) {
         AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
-        try (CustomResourceDefinitionController _ =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD)) {
+        try (CustomResourceDefinitionController _ = serveCustomKinds(current::set)) {
             create(
                     resource("apiextensions.k8s.io", "customresourcedefinitions"),
                     "{'metadata':{'name':'boats.a.example'},'spec':{'group':'a.example',"
@@ -128,18 +108,9 @@ class ScaleRefusalsTest extends EngineFixture {
     void theScaleOfAnotherObjectOrVersionIsAConflict(String plural, String field) {
         Resource workloads = resource("apps", plural);
         NamespacedName name = create(workloads, WORKLOAD).name();
-        ObjectPatch other =
-                scale -> {
-                    ObjectNode changed = scale.deepCopy();
-                    ObjectMeta.of(changed).set(field, "98765");
-                    return changed;
-                };
+        ObjectPatch other = ObjectPatch.editing(scale -> ObjectMeta.of(scale).set(field, "98765"));
 
-        assertThatThrownBy(() ->
-                        workloads.patch(
-                                RequestContext.GATEWAY, name, "scale", other, WriteOptions.DEFAULT))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused -> assertThat(refused.status().code()).isEqualTo(409));
+        ApiStatus refused = refusalOf(() -> GatewayWrites.patch(workloads, name, "scale", other));
+        assertThat(refused.code()).isEqualTo(409);
     }
 }

@@ -4,22 +4,20 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.WriteOptions;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,14 +78,7 @@ class ScalesTest extends EngineFixture {
     @EnumSource(names = "STRATEGIC_MERGE_PATCH", mode = EnumSource.Mode.EXCLUDE)
     void aCustomObjectHasItsReplicasWhereItsDefinitionSays(Way way) {
         AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
-        try (CustomResourceDefinitionController _ =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD)) {
+        try (CustomResourceDefinitionController _ = serveCustomKinds(current::set)) {
             create(
                     resource("apiextensions.k8s.io", "customresourcedefinitions"),
                     "{'metadata':{'name':'boats.a.example'},'spec':{'group':'a.example',"
@@ -169,9 +160,7 @@ class ScalesTest extends EngineFixture {
                                     new PatchReader(schemas)
                                             .read(
                                                     PatchType.valueOf(way.name()),
-                                                    way.patch
-                                                            .replace('\'', '"')
-                                                            .getBytes(StandardCharsets.UTF_8),
+                                                    SingleQuotedJson.bytes(way.patch),
                                                     resource.definition().kind()),
                                     options)
                             .object()

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.kind.network.ServiceNetwork;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import java.time.Duration;
 import java.util.Arrays;
@@ -145,7 +143,7 @@ class ServiceAllocationRacesTest extends EngineFixture {
     }
 
     private void delete(ApiObject service) {
-        services.delete(RequestContext.GATEWAY, service.name(), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(services, service.name());
     }
 
     private static String service(String name, int... nodePorts) {

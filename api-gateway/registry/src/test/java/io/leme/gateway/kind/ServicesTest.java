@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,7 +198,7 @@ class ServicesTest extends EngineFixture {
         assertThatThrownBy(() -> create("b", asked, port("a", 80, 30_101)))
                 .hasMessageContaining("already allocated");
 
-        services.delete(RequestContext.GATEWAY, first.name(), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(services, first.name());
 
         create("b", asked, port("a", 80, 30_101));
     }

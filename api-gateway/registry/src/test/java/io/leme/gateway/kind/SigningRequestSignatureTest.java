@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.registry.Resource;
+import io.leme.machinery.codec.CaseFile;
 import io.leme.machinery.meta.option.ListOptions;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -18,7 +18,7 @@ class SigningRequestSignatureTest extends EngineFixture {
     private record Sample(String name, String answer, String der) {}
 
     @Test
-    void creationAnswersAsInKubernetes() throws IOException {
+    void creationAnswersAsInKubernetes() {
         for (Sample sample : samples()) {
             if (sample.answer().equals("valid")) {
                 submit(sample.name(), pem(sample.der()));
@@ -43,14 +43,14 @@ class SigningRequestSignatureTest extends EngineFixture {
     }
 
     @Test
-    void aValidRequestDoesNotHideAnother() throws IOException {
+    void aValidRequestDoesNotHideAnother() {
         String both = "# " + pemOf("ed25519") + pemOf("ed25519-changed");
 
         assertThatThrownBy(() -> submit("both", both)).hasMessageContaining("only one PEM block");
     }
 
     @Test
-    void theNameOfASignerIsBounded() throws IOException {
+    void theNameOfASignerIsBounded() {
         String pem = pemOf("ed25519");
         String labels = "a.".repeat(126) + "a";
 
@@ -62,7 +62,7 @@ class SigningRequestSignatureTest extends EngineFixture {
     }
 
     @Test
-    void aRequestMayHaveTheNameThatAKubeletGivesIt() throws IOException {
+    void aRequestMayHaveTheNameThatAKubeletGivesIt() {
         submit("node-csr-Ab_9-", pemOf("ed25519"));
 
         assertThat(requests.list("", ListOptions.ALL).items()).hasSize(1);
@@ -95,7 +95,7 @@ class SigningRequestSignatureTest extends EngineFixture {
                 .formatted(der);
     }
 
-    private String pemOf(String name) throws IOException {
+    private String pemOf(String name) {
         return samples().stream()
                 .filter(sample -> sample.name().equals(name))
                 .map(sample -> pem(sample.der()))
@@ -103,14 +103,10 @@ class SigningRequestSignatureTest extends EngineFixture {
                 .orElseThrow();
     }
 
-    private List<Sample> samples() throws IOException {
-        try (var file = getClass().getResourceAsStream("signing-requests.txt")) {
-            return new String(file.readAllBytes(), StandardCharsets.US_ASCII)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(line -> line.split(" \\| ", -1))
-                    .map(parts -> new Sample(parts[0], parts[1], parts[2]))
-                    .toList();
-        }
+    private List<Sample> samples() {
+        return CaseFile.lines(getClass(), "signing-requests.txt").stream()
+                .map(line -> line.split(" \\| ", -1))
+                .map(parts -> new Sample(parts[0], parts[1], parts[2]))
+                .toList();
     }
 }

@@ -3,11 +3,9 @@ package io.leme.gateway.kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,10 +22,7 @@ class StoredMistakesTest extends EngineFixture {
                 "{'kind':'FlowSchema','apiVersion':'flowcontrol.apiserver.k8s.io/v1','metadata':"
                         + "{'name':'f','uid':'u','generation':1},'spec':{'matchingPrecedence':"
                         + "99999,'priorityLevelConfiguration':{'name':''}}}";
-        keys.put(
-                "/registry/flowschemas/f",
-                invalid.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
-                0);
+        keys.put("/registry/flowschemas/f", SingleQuotedJson.bytes(invalid), 0);
     }
 
     @Test
@@ -68,26 +63,14 @@ class StoredMistakesTest extends EngineFixture {
                 0);
 
         ApiObject written =
-                resource("apps", plural)
-                        .patch(
-                                RequestContext.GATEWAY,
-                                name("default", "w"),
-                                "",
-                                ObjectNode::deepCopy,
-                                WriteOptions.DEFAULT)
-                        .object();
+                GatewayWrites.patch(
+                        resource("apps", plural), name("default", "w"), "", ObjectNode::deepCopy);
 
         assertThat(written.tree().at("/spec/revisionHistoryLimit").asInt()).isEqualTo(10);
         assertThat(written.meta().generation()).isEqualTo(4);
     }
 
     private ApiObject patch(String change) {
-        return flows.patch(
-                        RequestContext.GATEWAY,
-                        name("", "f"),
-                        "",
-                        read(PatchType.MERGE_PATCH, change),
-                        WriteOptions.DEFAULT)
-                .object();
+        return mergePatch(flows, name("", "f"), "", change);
     }
 }

@@ -8,12 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.CaseFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /// What is stored of objects that leave open what they can: `stored.txt` has them.
@@ -25,7 +23,7 @@ class StoredObjectsTest extends EngineFixture {
         List<String> shown = new ArrayList<>();
         List<String> block = new ArrayList<>();
         JsonNode stored = YAML.missingNode();
-        List<String> lines = lines();
+        List<String> lines = CaseFile.lines(getClass(), "stored.txt");
         for (String line : lines) {
             if (line.startsWith("= ")) {
                 stored = block.isEmpty() ? stored : store(block, shown.size());
@@ -65,28 +63,10 @@ class StoredObjectsTest extends EngineFixture {
     /// @param block `> GROUP/VERSION PLURAL` and an object in YAML
     private JsonNode store(List<String> block, int number) throws IOException {
         String head = block.getFirst().substring("> ".length());
-        Resource resource =
-                catalog.all().stream()
-                        .filter(each ->
-                                (each.definition().kind().groupVersion()
-                                                + " "
-                                                + each.definition().resource().resource())
-                                        .equals(head))
-                        .findFirst()
-                        .orElseThrow();
+        Resource resource = resourceTitled(head);
         var object = (ObjectNode) YAML.readTree(String.join("\n", block.subList(1, block.size())));
         object.putObject("metadata").put("name", "o" + number);
         String namespace = resource.definition().namespaced() ? "default" : "";
         return createIn(resource, namespace, object.toString()).tree();
-    }
-
-    private static List<String> lines() throws IOException {
-        try (InputStream in = StoredObjectsTest.class.getResourceAsStream("stored.txt")) {
-            byte[] bytes = Objects.requireNonNull(in).readAllBytes();
-            return new String(bytes, StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                    .toList();
-        }
     }
 }

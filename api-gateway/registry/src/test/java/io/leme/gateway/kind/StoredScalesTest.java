@@ -4,9 +4,7 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.storage.ListQuery;
@@ -15,18 +13,14 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchSignal;
-import io.leme.gateway.webhook.NoServices;
+import io.leme.machinery.codec.CaseFile;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,15 +30,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Objects that earlier releases stored as a `Scale`: `stored-scales.txt` has them.
 class StoredScalesTest extends EngineFixture {
     @BeforeEach
-    void store() throws IOException {
-        try (InputStream in = StoredScalesTest.class.getResourceAsStream("stored-scales.txt")) {
-            byte[] text = Objects.requireNonNull(in).readAllBytes();
-            new String(text, StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(line -> line.split(" ", 2))
-                    .forEach(
-                            line -> keys.put(line[0], line[1].getBytes(StandardCharsets.UTF_8), 0));
+    void store() {
+        for (String line : CaseFile.lines(getClass(), "stored-scales.txt")) {
+            String[] entry = line.split(" ", 2);
+            keys.put(entry[0], entry[1].getBytes(StandardCharsets.UTF_8), 0);
         }
     }
 
@@ -80,14 +69,7 @@ class StoredScalesTest extends EngineFixture {
     @Test
     void aCustomObjectIsReadAsWhatItsKeySaysInAllVersions() {
         AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
-        try (CustomResourceDefinitionController _ =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD)) {
+        try (CustomResourceDefinitionController _ = serveCustomKinds(current::set)) {
             ResourceCatalog before = current.get();
             create(
                     resource("apiextensions.k8s.io", "customresourcedefinitions"),
@@ -130,16 +112,11 @@ class StoredScalesTest extends EngineFixture {
     }
 
     private static void label(Resource resource, NamespacedName name) {
-        resource.patch(
-                RequestContext.GATEWAY,
+        GatewayWrites.edit(
+                resource,
                 name,
                 "",
-                object -> {
-                    ObjectNode labelled = object.deepCopy();
-                    labelled.withObject("/metadata/labels").put("written", "again");
-                    return labelled;
-                },
-                WriteOptions.DEFAULT);
+                labelled -> labelled.withObject("/metadata/labels").put("written", "again"));
     }
 
     private String stored(String key) {

@@ -91,7 +91,7 @@ class TableKindsTest extends EngineFixture {
                         + address
                         + ": provided IP is already allocated",
                 () -> create(services, service("b", "'clusterIP':'" + address + "',")));
-        services.delete(RequestContext.GATEWAY, first.name(), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(services, first.name());
 
         ApiObject second = create(services, service("b", "'clusterIP':'" + address + "',"));
         assertThat(second.tree().at("/spec/clusterIP").asText()).isEqualTo(address);
@@ -105,15 +105,7 @@ class TableKindsTest extends EngineFixture {
         ((ObjectNode) wanted.path("spec")).put("type", "ClusterIP");
 
         JsonNode spec =
-                services.update(
-                                RequestContext.GATEWAY,
-                                service.name(),
-                                "",
-                                wanted,
-                                WriteOptions.DEFAULT)
-                        .object()
-                        .tree()
-                        .path("spec");
+                GatewayWrites.update(services, service.name(), "", wanted).tree().path("spec");
 
         assertThat(spec.at("/ports/0").has("nodePort")).isFalse();
         assertThat(spec.has("externalTrafficPolicy")).isFalse();
@@ -128,15 +120,7 @@ class TableKindsTest extends EngineFixture {
         ((ObjectNode) wanted.path("status")).put("replicas", 2).put("readyReplicas", 2);
 
         JsonNode after =
-                deployments
-                        .update(
-                                RequestContext.GATEWAY,
-                                deployment.name(),
-                                "status",
-                                wanted,
-                                WriteOptions.DEFAULT)
-                        .object()
-                        .tree();
+                GatewayWrites.update(deployments, deployment.name(), "status", wanted).tree();
 
         assertThat(after.at("/spec/replicas").asInt()).isEqualTo(2);
         assertThat(after.at("/status/readyReplicas").asInt()).isEqualTo(2);
@@ -152,8 +136,7 @@ class TableKindsTest extends EngineFixture {
         assertThat(scale.at("/status/selector").asText()).isEqualTo("app=a");
 
         ((ObjectNode) scale.path("spec")).put("replicas", 7);
-        deployments.update(
-                RequestContext.GATEWAY, deployment.name(), "scale", scale, WriteOptions.DEFAULT);
+        GatewayWrites.update(deployments, deployment.name(), "scale", scale);
 
         ObjectNode after = deployments.get(deployment.name(), "").tree();
         assertThat(after.at("/spec/replicas").asInt()).isEqualTo(7);
@@ -425,8 +408,7 @@ class TableKindsTest extends EngineFixture {
     private static void writeStatus(Resource resource, ApiObject object, String status) {
         ObjectNode wanted = resource.get(object.name(), "").copy();
         wanted.set("status", tree(status));
-        resource.update(
-                RequestContext.GATEWAY, object.name(), "status", wanted, WriteOptions.DEFAULT);
+        GatewayWrites.update(resource, object.name(), "status", wanted);
     }
 
     private DeleteResult delete(ApiObject pod, Optional<Long> grace) {

@@ -8,14 +8,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.TableColumn;
-import io.leme.machinery.meta.GroupVersion;
+import io.leme.machinery.codec.CaseFile;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -61,11 +58,7 @@ class TablesTest extends EngineFixture {
     /// @param block `> GROUP/VERSION PLURAL: TITLES` and an object in YAML
     private String row(List<String> block) throws IOException {
         String[] head = block.getFirst().substring("> ".length()).split(": ");
-        Resource resource =
-                catalog.all().stream()
-                        .filter(each -> name(each).equals(head[0]))
-                        .findFirst()
-                        .orElseThrow();
+        Resource resource = resourceTitled(head[0]);
         ObjectNode object =
                 (ObjectNode) YAML.readTree(String.join("\n", block.subList(1, block.size())));
         return Arrays.stream(head[1].split(", "))
@@ -85,17 +78,12 @@ class TablesTest extends EngineFixture {
         return catalog.all().stream()
                 .filter(each -> !each.definition().columns().isEmpty())
                 .map(each ->
-                        name(each)
+                        titleOf(each)
                                 + ": "
                                 + each.definition().columns().stream()
                                         .map(TablesTest::text)
                                         .collect(Collectors.joining(", ")))
                 .toList();
-    }
-
-    private static String name(Resource resource) {
-        GroupVersion groupVersion = resource.definition().kind().groupVersion();
-        return groupVersion + " " + resource.definition().resource().resource();
     }
 
     private static String text(TableColumn column) {
@@ -108,12 +96,7 @@ class TablesTest extends EngineFixture {
         return line.substring(0, line.indexOf(": "));
     }
 
-    private static Stream<String> lines(String file) throws IOException {
-        try (InputStream in = TablesTest.class.getResourceAsStream(file)) {
-            byte[] bytes = Objects.requireNonNull(in, file).readAllBytes();
-            return new String(bytes, StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#"));
-        }
+    private static Stream<String> lines(String file) {
+        return CaseFile.lines(TablesTest.class, file).stream();
     }
 }

@@ -8,10 +8,9 @@ import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.BuiltInRules;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -85,12 +84,7 @@ class TokenReviewTest {
                                 .findFirst()
                                 .orElseThrow();
         ObjectNode answer =
-                reviews.create(
-                                RequestContext.GATEWAY,
-                                "",
-                                (ObjectNode) JSON.readTree(question),
-                                WriteOptions.DEFAULT)
-                        .tree();
+                GatewayWrites.create(reviews, "", (ObjectNode) JSON.readTree(question)).tree();
         return (ObjectNode) answer.path("status");
     }
 }

@@ -4,25 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionChain;
-import io.leme.gateway.kind.BuiltInKinds;
+import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
-import io.leme.gateway.storage.keyed.KeyObjectStore;
-import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -31,14 +24,7 @@ class EventTtlControllerTest {
     private static final Instant START = Instant.parse("2026-11-23T00:00:00Z");
 
     private final HeapKeySpace keys = new HeapKeySpace();
-    private final ResourceCatalog catalog =
-            BuiltInKinds.catalog(
-                    new ResourceDependencies(
-                            new KindSchemas(SharedSchemas.BUILT_IN),
-                            new AdmissionChain(List.of()),
-                            InstantSource.fixed(START),
-                            new Random(7)),
-                    type -> new KeyObjectStore(keys, type, System::nanoTime));
+    private final ResourceCatalog catalog = EngineFixture.builtInCatalog(keys::objectStore, START);
     private final Resource events =
             catalog.find(new GroupVersionResource("", "v1", "events")).orElseThrow();
 
@@ -88,6 +74,6 @@ class EventTtlControllerTest {
         event.put("kind", "Event").put("apiVersion", "v1").put("lastTimestamp", last.toString());
         event.putObject("metadata").put("name", name);
         event.putObject("involvedObject").put("namespace", "default");
-        events.create(RequestContext.GATEWAY, "default", event, WriteOptions.DEFAULT);
+        GatewayWrites.create(events, "default", event);
     }
 }

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,9 +54,7 @@ class LocalApiServicesTest extends EngineFixture {
         try (var _ = LocalApiServices.start(catalog)) {
             priorities.forEach((api, expected) -> {
                 assertEventually(() -> assertThat(present()).contains(api));
-                var _ =
-                        apis.delete(
-                                RequestContext.GATEWAY, name("", api), ApiDeleteOptions.DEFAULT);
+                var _ = GatewayWrites.delete(apis, name("", api));
                 assertEventually(() -> assertThat(present()).contains(api));
 
                 JsonNode spec = apis.get(name("", api), "").tree().path("spec");

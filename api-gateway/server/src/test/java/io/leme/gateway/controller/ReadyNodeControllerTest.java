@@ -4,12 +4,10 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.WriteOptions;
 import org.junit.jupiter.api.Test;
 
 class ReadyNodeControllerTest extends EngineFixture {
@@ -40,19 +38,15 @@ class ReadyNodeControllerTest extends EngineFixture {
     }
 
     private void report(String node, String ready) {
-        nodes.patch(
-                RequestContext.GATEWAY,
+        GatewayWrites.edit(
+                nodes,
                 new NamespacedName("", node),
                 "status",
-                current -> {
-                    ObjectNode changed = current.deepCopy();
-                    changed.withObjectProperty("status")
-                            .putArray("conditions")
-                            .addObject()
-                            .put("type", "Ready")
-                            .put("status", ready);
-                    return changed;
-                },
-                WriteOptions.DEFAULT);
+                changed ->
+                        changed.withObjectProperty("status")
+                                .putArray("conditions")
+                                .addObject()
+                                .put("type", "Ready")
+                                .put("status", ready));
     }
 }

@@ -1,40 +1,32 @@
 package io.leme.gateway.controller;
 
 import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
-import io.leme.gateway.kind.BuiltInKinds;
+import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
-import io.leme.gateway.storage.keyed.KeyObjectStore;
-import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -52,8 +44,7 @@ class ResourceQuotaControllerTest {
     private final HeapKeySpace keys = new HeapKeySpace();
     private final AtomicReference<ResourceCatalog> catalog =
             new AtomicReference<>(new ResourceCatalog(List.of()));
-    private final QuotaFences fences =
-            new QuotaFences(type -> new KeyObjectStore(keys, type, System::nanoTime));
+    private final QuotaFences fences = new QuotaFences(keys::objectStore);
     private final ResourceQuotaReconciler reconciler =
             new ResourceQuotaReconciler(catalog::get, fences, InstantSource.fixed(NOW));
     private final ResourceQuotaController keeper =
@@ -63,19 +54,10 @@ class ResourceQuotaControllerTest {
     void serve() {
         var lookup = new CatalogLookup(catalog::get);
         catalog.set(
-                BuiltInKinds.catalog(
-                        new ResourceDependencies(
-                                new KindSchemas(SharedSchemas.BUILT_IN),
-                                new AdmissionChain(
-                                        List.of(
-                                                new ResourceQuotaAdmission(
-                                                        lookup,
-                                                        lookup,
-                                                        keeper::recount,
-                                                        fences::key))),
-                                InstantSource.fixed(NOW),
-                                new Random(7)),
-                        type -> new KeyObjectStore(keys, type, System::nanoTime)));
+                EngineFixture.builtInCatalog(
+                        keys::objectStore,
+                        NOW,
+                        new ResourceQuotaAdmission(lookup, lookup, keeper::recount, fences::key)));
         new SystemObjectsBootstrap(catalog.get()).run();
     }
 
@@ -224,17 +206,15 @@ class ResourceQuotaControllerTest {
         create("services", named("s", "{" + ports + "}"), WriteOptions.DEFAULT);
 
         assertThatThrownBy(() ->
-                        resource("services")
-                                .update(
-                                        RequestContext.GATEWAY,
-                                        new NamespacedName(NAMESPACE, "s"),
-                                        "",
-                                        tree(
-                                                "{'metadata':{'name':'s','namespace':'default'},"
-                                                        + "'spec':{'type':'NodePort',"
-                                                        + ports
-                                                        + "}}"),
-                                        WriteOptions.DEFAULT))
+                        GatewayWrites.update(
+                                resource("services"),
+                                new NamespacedName(NAMESPACE, "s"),
+                                "",
+                                tree(
+                                        "{'metadata':{'name':'s','namespace':'default'},"
+                                                + "'spec':{'type':'NodePort',"
+                                                + ports
+                                                + "}}")))
                 .hasMessageContaining(
                         "requested: services.nodeports=2, used: services.nodeports=0");
     }
@@ -433,11 +413,7 @@ class ResourceQuotaControllerTest {
     }
 
     private void delete(String plural, String name) {
-        resource(plural)
-                .delete(
-                        RequestContext.GATEWAY,
-                        new NamespacedName(NAMESPACE, name),
-                        new ApiDeleteOptions(false, "", "", Optional.of(0L), Optional.empty()));
+        GatewayWrites.deleteWithGrace(resource(plural), new NamespacedName(NAMESPACE, name), 0);
     }
 
     private void create(String plural, String json, WriteOptions options) {
@@ -459,13 +435,5 @@ class ResourceQuotaControllerTest {
 
     private static String named(String name, String spec) {
         return "{'metadata':{'name':'%s'},'spec':%s}".formatted(name, spec);
-    }
-
-    private static ObjectNode tree(String json) {
-        try {
-            return (ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
     }
 }

@@ -4,26 +4,17 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.plugin.StorageProtection;
 import io.leme.gateway.controller.StorageProtectionController.StorageProtectionReconciler;
-import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,14 +25,7 @@ class StorageProtectionControllerTest extends EngineFixture {
             "{'metadata':{'name':'%s'},'spec':{'accessModes':['ReadWriteOnce'],"
                     + "'resources':{'requests':{'storage':'1Gi'}}%s}}";
 
-    private final ResourceCatalog guarded =
-            BuiltInKinds.catalog(
-                    new ResourceDependencies(
-                            new KindSchemas(schemas),
-                            new AdmissionChain(List.of(new StorageProtection())),
-                            InstantSource.fixed(NOW),
-                            new Random(7)),
-                    stores);
+    private final ResourceCatalog guarded = builtInCatalog(stores, NOW, new StorageProtection());
     private final StorageProtectionReconciler reconciler = new StorageProtectionReconciler(guarded);
     private final Resource claims = find("", "persistentvolumeclaims");
     private final Resource volumes = find("", "persistentvolumes");
@@ -86,10 +70,7 @@ class StorageProtectionControllerTest extends EngineFixture {
                                 .put("uid", owns ? pod.meta().uid() : "other"));
         create(claims, claim.toString());
         if (grace != null) {
-            pods.delete(
-                    RequestContext.GATEWAY,
-                    pod.name(),
-                    new ApiDeleteOptions(false, "", "", Optional.of(grace), Optional.empty()));
+            GatewayWrites.deleteWithGrace(pods, pod.name(), grace);
         }
         delete(claims, "default", "p-v");
 
@@ -164,23 +145,15 @@ class StorageProtectionControllerTest extends EngineFixture {
     }
 
     private void setPhase(String phase) {
-        volumes.patch(
-                RequestContext.GATEWAY,
+        GatewayWrites.edit(
+                volumes,
                 new NamespacedName("", "v"),
                 "status",
-                current -> {
-                    var changed = current.deepCopy();
-                    changed.withObjectProperty("status").put("phase", phase);
-                    return changed;
-                },
-                WriteOptions.DEFAULT);
+                changed -> changed.withObjectProperty("status").put("phase", phase));
     }
 
     private static void delete(Resource resource, String namespace, String name) {
-        resource.delete(
-                RequestContext.GATEWAY,
-                new NamespacedName(namespace, name),
-                ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(resource, new NamespacedName(namespace, name));
     }
 
     private static List<String> names(Resource resource) {

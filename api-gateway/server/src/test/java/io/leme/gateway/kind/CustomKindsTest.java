@@ -4,27 +4,23 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.controller.garbage.GarbageCollector;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.UnservedKinds;
-import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -42,19 +38,10 @@ class CustomKindsTest extends EngineFixture {
         String why =
                 "boats.a.example \"two\" is forbidden: create not allowed while custom resource "
                         + "definition is terminating";
-        try (CustomResourceDefinitionController _ =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD)) {
+        try (CustomResourceDefinitionController _ = serveCustomKinds(current::set)) {
             define("v1");
             create(boats("v1"), "{'metadata':{'name':'one','finalizers':['x.y/hold']}}");
-            inForce(() ->
-                    definitions.delete(
-                            RequestContext.GATEWAY, DEFINITION, ApiDeleteOptions.DEFAULT));
+            inForce(() -> GatewayWrites.delete(definitions, DEFINITION));
 
             assertRefused(403, why, () -> create(boats("v1"), "{'metadata':{'name':'two'}}"));
             assertRefused(
@@ -68,13 +55,8 @@ class CustomKindsTest extends EngineFixture {
                                             "",
                                             tree("{'metadata':{'name':'two'}}"),
                                             WriteOptions.DEFAULT));
-            change(
-                    boats("v1"),
-                    BOAT,
-                    boat -> {
-                        ObjectMeta.of(boat).setFinalizers(List.of());
-                        return boat;
-                    });
+            GatewayWrites.edit(
+                    boats("v1"), BOAT, "", boat -> ObjectMeta.of(boat).setFinalizers(List.of()));
             eventually(() -> definitions.list("", ListOptions.ALL).items().isEmpty());
         }
     }
@@ -84,14 +66,7 @@ class CustomKindsTest extends EngineFixture {
         var boats = new GroupVersionResource("a.example", "v1", "boats");
         var builtIn = new UnservedKinds(catalog);
         builtIn.requireAbsent(boats);
-        try (CustomResourceDefinitionController _ =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD)) {
+        try (CustomResourceDefinitionController _ = serveCustomKinds(current::set)) {
             define("v1");
             eventually(() ->
                     definitions.get(DEFINITION, "").tree().toString().contains("Established"));
@@ -110,38 +85,22 @@ class CustomKindsTest extends EngineFixture {
     void whatWaitsForItsDependentsIsLetGoInANewStoredVersionToo() {
         try (GarbageCollector collector = GarbageCollector.start(catalog, _ -> false);
                 CustomResourceDefinitionController _ =
-                        CustomResourceDefinitionController.start(
-                                catalog,
-                                served.dependencies(),
-                                stores,
-                                new NoServices(),
-                                all -> {
-                                    collector.follow(all);
-                                    current.set(all);
-                                },
-                                Activity.STANDARD)) {
+                        serveCustomKinds(all -> {
+                            collector.follow(all);
+                            current.set(all);
+                        })) {
             define("v1");
+            JsonNode spec = definition("v1", "v2").path("spec");
             inForce(() ->
-                    change(
+                    GatewayWrites.edit(
                             definitions,
                             DEFINITION,
-                            definition -> {
-                                definition.set("spec", definition("v1", "v2").path("spec"));
-                                return definition;
-                            }));
+                            "",
+                            definition -> definition.set("spec", spec)));
             create(
                     boats("v2"),
                     "{'apiVersion':'a.example/v2','kind':'Boat','metadata':{'name':'one'}}");
-            boats("v2")
-                    .delete(
-                            RequestContext.GATEWAY,
-                            BOAT,
-                            new ApiDeleteOptions(
-                                    false,
-                                    "",
-                                    "",
-                                    Optional.empty(),
-                                    Optional.of(PropagationPolicy.FOREGROUND)));
+            GatewayWrites.delete(boats("v2"), BOAT, PropagationPolicy.FOREGROUND);
 
             eventually(() -> boats("v2").list("", ListOptions.ALL).items().isEmpty());
         }
@@ -149,14 +108,7 @@ class CustomKindsTest extends EngineFixture {
 
     @Test
     void whoWritesTheStatusChangesNothingElse() {
-        try (CustomResourceDefinitionController _ =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD)) {
+        try (CustomResourceDefinitionController _ = serveCustomKinds(current::set)) {
             ObjectNode definition = definition("v1");
             ((ObjectNode) definition.at("/spec/versions/0"))
                     .putObject("subresources")
@@ -172,16 +124,7 @@ class CustomKindsTest extends EngineFixture {
             ObjectMeta.of(wanted).writable().remove("labels");
             wanted.putObject("status").put("afloat", true);
 
-            ObjectNode after =
-                    boats("v1")
-                            .update(
-                                    RequestContext.GATEWAY,
-                                    BOAT,
-                                    "status",
-                                    wanted,
-                                    WriteOptions.DEFAULT)
-                            .object()
-                            .tree();
+            ObjectNode after = GatewayWrites.update(boats("v1"), BOAT, "status", wanted).tree();
 
             assertThat(after.at("/status/afloat").asBoolean()).isTrue();
             assertThat(ObjectMeta.of(after).finalizers()).isEmpty();
@@ -196,8 +139,7 @@ class CustomKindsTest extends EngineFixture {
     }
 
     private void define(ObjectNode definition) {
-        inForce(() ->
-                definitions.create(RequestContext.GATEWAY, "", definition, WriteOptions.DEFAULT));
+        inForce(() -> GatewayWrites.create(definitions, "", definition));
     }
 
     /// Changes something about the definition, and waits until it is served so.
@@ -212,15 +154,6 @@ class CustomKindsTest extends EngineFixture {
         var boats = new GroupVersionResource("a.example", version, "boats");
         eventually(() -> current.get().find(boats).isPresent());
         return current.get().find(boats).orElseThrow();
-    }
-
-    private static void change(Resource resource, NamespacedName name, ObjectPatch change) {
-        resource.patch(
-                RequestContext.GATEWAY,
-                name,
-                "",
-                object -> change.apply(object.deepCopy()),
-                WriteOptions.DEFAULT);
     }
 
     /// @param versions all served; the last is stored

@@ -17,7 +17,6 @@ import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
@@ -140,20 +139,12 @@ class NamespacesTest extends EngineFixture {
             others.forEach(
                     each -> assertThat(each.list("team", ListOptions.ALL).items()).hasSize(1));
 
-            pods.patch(
-                    RequestContext.GATEWAY,
-                    held.name(),
-                    "",
-                    read(PatchType.MERGE_PATCH, "{'metadata':{'finalizers':null}}"),
-                    WriteOptions.DEFAULT);
+            mergePatch(pods, held.name(), "", "{'metadata':{'finalizers':null}}");
             eventually(() -> told("NamespaceContentRemaining").contains("pods. has 1 "));
             others.forEach(
                     each -> assertThat(each.list("team", ListOptions.ALL).items()).hasSize(1));
 
-            pods.delete(
-                    RequestContext.GATEWAY,
-                    running.name(),
-                    new ApiDeleteOptions(false, "", "", Optional.of(0L), Optional.empty()));
+            GatewayWrites.deleteWithGrace(pods, running.name(), 0);
             eventually(() -> !isThere("team"));
         }
         others.forEach(each -> assertThat(each.list("team", ListOptions.ALL).items()).isEmpty());
@@ -173,13 +164,10 @@ class NamespacesTest extends EngineFixture {
             eventually(published);
             patch(configMaps.get(map, ""), PatchType.MERGE_PATCH, "{'data':null}");
             eventually(published);
-            configMaps.delete(RequestContext.GATEWAY, map, ApiDeleteOptions.DEFAULT);
+            GatewayWrites.delete(configMaps, map);
             eventually(published);
-            resource("", "serviceaccounts")
-                    .delete(
-                            RequestContext.GATEWAY,
-                            new NamespacedName("kube-system", "default"),
-                            ApiDeleteOptions.DEFAULT);
+            GatewayWrites.delete(
+                    resource("", "serviceaccounts"), new NamespacedName("kube-system", "default"));
             eventually(() -> hasDefaultAccount("kube-system"));
         }
     }
@@ -263,12 +251,8 @@ class NamespacesTest extends EngineFixture {
         try (NamespaceController _ = cleaner(catalog, Duration.ZERO, NOW)) {
             eventually(() -> finalizers().equals("[\"x.y/mine\"]"));
             eventually(() -> told("NamespaceContentRemaining").contains("successfully removed"));
-            namespaces.update(
-                    RequestContext.GATEWAY,
-                    held.name(),
-                    "finalize",
-                    tree("{'metadata':{'name':'team'}}"),
-                    WriteOptions.DEFAULT);
+            GatewayWrites.update(
+                    namespaces, held.name(), "finalize", tree("{'metadata':{'name':'team'}}"));
         }
         assertThat(isThere("team")).isFalse();
     }
@@ -279,7 +263,7 @@ class NamespacesTest extends EngineFixture {
     }
 
     private void delete(String namespace) {
-        namespaces.delete(RequestContext.GATEWAY, name("", namespace), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(namespaces, name("", namespace));
     }
 
     private boolean isThere(String namespace) {

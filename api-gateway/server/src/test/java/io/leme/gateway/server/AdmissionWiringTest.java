@@ -36,6 +36,7 @@ import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -101,7 +102,7 @@ class AdmissionWiringTest extends EngineFixture {
     }
 
     @Test
-    void theAnswersAreThoseOfKubernetes() throws IOException {
+    void theAnswersAreThoseOfKubernetes() {
         install(
                 EnumSet.complementOf(
                         EnumSet.of(
@@ -110,10 +111,7 @@ class AdmissionWiringTest extends EngineFixture {
                                 BuiltInPlugin.IMAGE_POLICY,
                                 BuiltInPlugin.NAMESPACE_AUTO_PROVISION,
                                 BuiltInPlugin.SERVICE_ACCOUNT)));
-        String text;
-        try (var file = AdmissionWiringTest.class.getResourceAsStream("admission.txt")) {
-            text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        }
+        String text = BundledText.read(getClass(), "admission.txt");
         List<String> differences = new ArrayList<>();
         Iterator<String> lines = text.lines().dropWhile(line -> !line.startsWith("#")).iterator();
         int requests = 0;

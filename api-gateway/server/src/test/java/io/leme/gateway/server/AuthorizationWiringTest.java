@@ -11,10 +11,9 @@ import io.leme.gateway.authz.Rule;
 import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +55,9 @@ class AuthorizationWiringTest extends EngineFixture {
         assertThat(may(byRoles, JANE, "get", "/")).isFalse();
 
         for (String binding : List.of("system:discovery", "system:public-info-viewer")) {
-            resource("rbac.authorization.k8s.io", "clusterrolebindings")
-                    .delete(RequestContext.GATEWAY, name("", binding), ApiDeleteOptions.DEFAULT);
+            GatewayWrites.delete(
+                    resource("rbac.authorization.k8s.io", "clusterrolebindings"),
+                    name("", binding));
         }
 
         eventually(() -> !may(byRoles, ANONYMOUS, "get", "/readyz"));

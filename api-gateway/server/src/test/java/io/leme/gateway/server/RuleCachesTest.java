@@ -8,7 +8,7 @@ import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.server.ControllerStage.RuleCaches;
@@ -18,7 +18,6 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -56,7 +55,7 @@ class RuleCachesTest extends EngineFixture {
             assertThat(inEffect).containsExactly(role.name());
 
             feeds = new CountDownLatch(1);
-            roles.delete(RequestContext.GATEWAY, role.name(), ApiDeleteOptions.DEFAULT);
+            GatewayWrites.delete(roles, role.name());
             assertThat(rules.confirm()).isFalse();
             feeds.countDown();
 

@@ -9,6 +9,7 @@ import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.gateway.storage.StorageSamples;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
@@ -18,8 +19,6 @@ import io.leme.gateway.storage.watch.CursorWatch;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
-import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.List;
@@ -32,12 +31,7 @@ class CacheMemoryTest {
     private static final int OBJECT_BYTES = 50_000;
 
     /// Its texts are not shared, so each takes its length.
-    private static final StoredType TYPE =
-            new StoredType(
-                    new GroupResource("", "secrets"),
-                    new GroupVersionKind("", "v1", "Secret"),
-                    "/registry/secrets/",
-                    (_, _) -> "");
+    private static final StoredType TYPE = StorageSamples.coreType("secrets", "Secret");
 
     private static final WatchQuery ALL =
             new WatchQuery(

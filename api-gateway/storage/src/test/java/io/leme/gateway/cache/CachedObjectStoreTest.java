@@ -1,8 +1,8 @@
 package io.leme.gateway.cache;
 
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
@@ -18,7 +18,7 @@ import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class CachedObjectStoreTest extends ObjectStoreContract {
     private final HeapKeySpace keys = new HeapKeySpace();
     private final CachedObjectStores stores =
             new CachedObjectStores(
-                    type -> new KeyObjectStore(keys, type, System::nanoTime),
+                    keys::objectStore,
                     settings(PATIENT),
                     new MemoryBudget(12 << 20, System::nanoTime),
                     System::nanoTime);
@@ -125,18 +125,12 @@ class CachedObjectStoreTest extends ObjectStoreContract {
             ObjectStore warm = hasty.open(TYPE);
             eventually(hasty::isReady);
 
-            assertThatThrownBy(() -> warm.list(future))
-                    .isInstanceOfSatisfying(
-                            ApiException.class,
-                            refused -> {
-                                assertThat(refused.status().code()).isEqualTo(504);
-                                assertThat(refused.status().message())
-                                        .startsWith(
-                                                "Timeout: Too large resource version: 999, "
-                                                        + "current: ");
-                                assertThat(refused.status().details().causes().getFirst().reason())
-                                        .isEqualTo("ResourceVersionTooLarge");
-                            });
+            ApiStatus refused = refusalOf(() -> warm.list(future));
+            assertThat(refused.code()).isEqualTo(504);
+            assertThat(refused.message())
+                    .startsWith("Timeout: Too large resource version: 999, current: ");
+            assertThat(refused.details().causes().getFirst().reason())
+                    .isEqualTo("ResourceVersionTooLarge");
         }
     }
 
@@ -242,16 +236,13 @@ class CachedObjectStoreTest extends ObjectStoreContract {
                     new ListQuery(SelectionPredicate.EVERYTHING, new ReadVersion.Any(), 0, "");
 
             assertThat(fresh.isReady()).isFalse();
-            assertThatThrownBy(() -> cold.list(any))
-                    .isInstanceOfSatisfying(
-                            ApiException.class,
-                            refused -> assertThat(refused.status().code()).isEqualTo(429));
+            assertThat(refusalOf(() -> cold.list(any)).code()).isEqualTo(429);
         }
     }
 
     private CachedObjectStores hastyStores() {
         return new CachedObjectStores(
-                type -> new KeyObjectStore(keys, type, System::nanoTime),
+                keys::objectStore,
                 settings(HASTY),
                 new MemoryBudget(12 << 20, System::nanoTime),
                 System::nanoTime);

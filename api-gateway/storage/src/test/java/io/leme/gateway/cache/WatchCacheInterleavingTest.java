@@ -8,6 +8,7 @@ import io.leme.fixtures.Interleavings;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.gateway.storage.StorageSamples;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
@@ -17,8 +18,6 @@ import io.leme.gateway.storage.watch.BufferedWatch;
 import io.leme.gateway.storage.watch.ObjectChange;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
-import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,11 +139,7 @@ final class WatchCacheInterleavingTest {
         private static final Duration LIFETIME = Duration.ofDays(36_500);
 
         static StoredType type() {
-            return new StoredType(
-                    new GroupResource("", "configmaps"),
-                    new GroupVersionKind("", "v1", "ConfigMap"),
-                    "/registry/configmaps/",
-                    (_, _) -> "");
+            return StorageSamples.coreType("configmaps", "ConfigMap");
         }
 
         static ObjectStore store() {

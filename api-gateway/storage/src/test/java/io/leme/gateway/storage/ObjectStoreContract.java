@@ -1,5 +1,6 @@
 package io.leme.gateway.storage;
 
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +16,7 @@ import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -225,17 +227,11 @@ public abstract class ObjectStoreContract extends CreatePreconditionContract {
         create("default", "c", "red");
         compact();
 
-        assertThatThrownBy(() -> store().list(page(1, first.continueToken())))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        expired -> {
-                            assertThat(expired.status().reason()).isEqualTo("Expired");
-                            ObjectPage rest =
-                                    store().list(page(0, expired.status().continueToken()));
-                            assertThat(names(rest)).containsExactly("default/b", "default/c");
-                            assertThat(rest.resourceVersion())
-                                    .isGreaterThan(first.resourceVersion());
-                        });
+        ApiStatus expired = refusalOf(() -> store().list(page(1, first.continueToken())));
+        assertThat(expired.reason()).isEqualTo("Expired");
+        ObjectPage rest = store().list(page(0, expired.continueToken()));
+        assertThat(names(rest)).containsExactly("default/b", "default/c");
+        assertThat(rest.resourceVersion()).isGreaterThan(first.resourceVersion());
     }
 
     @Test

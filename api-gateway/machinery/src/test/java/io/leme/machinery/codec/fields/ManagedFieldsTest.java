@@ -1,24 +1,28 @@
 package io.leme.machinery.codec.fields;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.SharedSchemas;
+import io.leme.machinery.codec.text.SourceText;
+import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Who owns what after each write, and what applying changes.
+/// Who owns what after each write, what applying changes, and what a write leaves as text.
 class ManagedFieldsTest {
     private static final String WEB =
             "{'metadata':{'name':'a'},'spec':{'replicas':2,'template':{'spec':{'containers':"
@@ -128,14 +132,9 @@ class ManagedFieldsTest {
         ObjectNode live = owners.apply(null, tree(WEB), writer("one", 1), false);
         ObjectNode wanted = tree("{'spec':{'replicas':5}}");
 
-        assertThatThrownBy(() -> owners.apply(live, wanted, writer("two", 2), false))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused ->
-                                assertThat(refused.status().message())
-                                        .isEqualTo(
-                                                "Apply failed with 1 conflict: conflict with"
-                                                        + " \"one\": .spec.replicas"));
+        ApiStatus refused = refusalOf(() -> owners.apply(live, wanted, writer("two", 2), false));
+        assertThat(refused.message())
+                .isEqualTo("Apply failed with 1 conflict: conflict with \"one\": .spec.replicas");
         ObjectNode forced = owners.apply(live, wanted, writer("two", 2), true);
         assertThat(forced.at("/spec/replicas").asInt()).isEqualTo(5);
         assertThat(
@@ -224,17 +223,13 @@ class ManagedFieldsTest {
                                 + "[{'containerPort':1},{'containerPort':1,'protocol':'TCP'}]}]"
                                 + "}}}}");
 
-        assertThatThrownBy(() -> owners.apply(null, wanted, writer("one", 1), false))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused ->
-                                assertThat(refused.status().message())
-                                        .isEqualTo(
-                                                "failed to create typed patch object (n/d; apps/v1,"
-                                                        + " Kind=Deployment): .spec.template.spec"
-                                                        + ".containers[name=\"a\"].ports: duplicate"
-                                                        + " entries for key"
-                                                        + " [containerPort=1,protocol=\"TCP\"]"));
+        ApiStatus refused = refusalOf(() -> owners.apply(null, wanted, writer("one", 1), false));
+        assertThat(refused.message())
+                .isEqualTo(
+                        "failed to create typed patch object (n/d; apps/v1,"
+                                + " Kind=Deployment): .spec.template.spec"
+                                + ".containers[name=\"a\"].ports: duplicate entries for key"
+                                + " [containerPort=1,protocol=\"TCP\"]");
     }
 
     @Test
@@ -354,6 +349,41 @@ class ManagedFieldsTest {
         }
     }
 
+    @Test
+    void anUpdateReadsTheFieldsOfOthersOnlyAlongTheChangedPaths() {
+        String text = owners.apply(null, tree(WEB), writer("one", 1), false).toString();
+        String unreadable = "\"f:template\":{unreadable";
+        ObjectNode live = textTree(text.replace("\"f:template\":{", unreadable));
+        ObjectNode changed = live.deepCopy();
+        changed.withObjectProperty("spec").put("replicas", 5);
+
+        owners.track(live, changed, writer("two", 2));
+
+        assertThat(new String(JsonText.compact(changed), StandardCharsets.UTF_8))
+                .contains("{\"f:spec\":{" + unreadable, "{\"f:spec\":{\"f:replicas\":{}}}");
+    }
+
+    @Test
+    void anApplyOfAnotherValueLeavesTheRestAndItsOwnFieldsAsText() {
+        ObjectNode live =
+                textTree(owners.apply(null, tree(WEB), writer("one", 1), false).toString());
+        ObjectNode configuration =
+                textTree(tree(WEB.replace("'replicas':2", "'replicas':3")).toString());
+
+        ObjectNode applied = owners.apply(live, configuration, writer("one", 2), false);
+
+        assertThat(applied.at("/spec/replicas").asInt()).isEqualTo(3);
+        for (String part : List.of("/spec/template", "/metadata/managedFields/0/fieldsV1")) {
+            assertThat(SourceText.of(applied.at(part)))
+                    .isNotNull()
+                    .isEqualTo(SourceText.of(live.at(part)));
+        }
+    }
+
+    private static ObjectNode textTree(String json) {
+        return TextTree.of(json.getBytes(StandardCharsets.UTF_8));
+    }
+
     private static List<String> managers(ObjectNode object) {
         List<String> managers = new ArrayList<>();
         for (JsonNode each : object.at("/metadata/managedFields")) {
@@ -369,14 +399,5 @@ class ManagedFieldsTest {
 
     private static String time(int second) {
         return "2026-11-23T00:00:0" + second + "Z";
-    }
-
-    private static ObjectNode tree(String json) {
-        try {
-            return (ObjectNode)
-                    new ObjectMapper().readTree(json.replace("\\'", "\\\"").replace('\'', '"'));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
     }
 }

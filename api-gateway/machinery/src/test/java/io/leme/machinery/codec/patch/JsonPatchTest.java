@@ -1,11 +1,9 @@
 package io.leme.machinery.codec.patch;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +41,7 @@ class JsonPatchTest {
                 "{'op':'test','path':'/none','value':null}|/c|null"
             })
     void anOperationChangesItsPlace(String operation, String place, String value) {
-        assertThat(applied(operation).at(place == null ? "" : place)).isEqualTo(tree(value));
+        assertThat(applied(operation).at(place == null ? "" : place)).isEqualTo(json(value));
     }
 
     @ParameterizedTest
@@ -93,21 +91,13 @@ class JsonPatchTest {
         for (int i = 0; i < 40; i++) {
             patch.append(",{'op':'copy','from':'/x','path':'/x").append(i).append("'}");
         }
-        JsonPatch large = JsonPatch.of(tree(patch.append("]").toString()));
+        JsonPatch large = JsonPatch.of(json(patch.append("]").toString()));
 
-        assertThatThrownBy(() -> large.apply((ObjectNode) tree(OBJECT)))
+        assertThatThrownBy(() -> large.apply((ObjectNode) json(OBJECT)))
                 .hasMessageContaining("Unable to complete the copy, the accumulated size");
     }
 
     private static ObjectNode applied(String operation) {
-        return JsonPatch.of(tree("[" + operation + "]")).apply((ObjectNode) tree(OBJECT));
-    }
-
-    private static JsonNode tree(String json) {
-        try {
-            return new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (JsonProcessingException broken) {
-            throw new AssertionError(broken);
-        }
+        return JsonPatch.of(json("[" + operation + "]")).apply((ObjectNode) json(OBJECT));
     }
 }

@@ -1,16 +1,17 @@
 package io.leme.machinery.codec.patch;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.bytes;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.json;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiException;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class PatchTest {
@@ -20,7 +21,6 @@ class PatchTest {
             new GroupVersionKind("apps", "v1", "Deployment");
 
     private final PatchReader reader = new PatchReader(SharedSchemas.BUILT_IN);
-    private final ObjectMapper mapper = new ObjectMapper();
 
     @Test
     void jsonPatchOperationsRunInOrder() {
@@ -59,10 +59,7 @@ class PatchTest {
         String one = "{'op':'test','path':'','value':{}}";
         String many = "[" + (one + ",").repeat(JsonPatch.MAX_OPERATIONS) + one + "]";
 
-        assertThatThrownBy(() -> read(PatchType.JSON_PATCH, many))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused -> assertThat(refused.status().code()).isEqualTo(413));
+        assertThat(refusalOf(() -> read(PatchType.JSON_PATCH, many)).code()).isEqualTo(413);
     }
 
     @Test
@@ -149,7 +146,7 @@ class PatchTest {
     }
 
     @Test
-    void strategicMergeReachesDeepIntoOtherKinds() throws IOException {
+    void strategicMergeReachesDeepIntoOtherKinds() {
         ObjectNode patched =
                 reader.read(
                                 PatchType.STRATEGIC_MERGE_PATCH,
@@ -164,13 +161,13 @@ class PatchTest {
 
         assertThat(patched.at("/spec/template/spec/containers"))
                 .isEqualTo(
-                        mapper.readTree(
+                        json(
                                 "[{\"name\":\"a\"},{\"name\":\"b\",\"image\":\"2\","
                                         + "\"tty\":true}]"));
     }
 
     @Test
-    void anElementWithoutItsKeyIsRefused() throws IOException {
+    void anElementWithoutItsKeyIsRefused() {
         ObjectPatch patch = read(PatchType.STRATEGIC_MERGE_PATCH, "{'secrets':[{'uid':'1'}]}");
         ObjectNode object = tree("{'secrets':[{'name':'a'}]}");
 
@@ -198,17 +195,5 @@ class PatchTest {
 
     private ObjectPatch read(PatchType type, String patch) {
         return reader.read(type, bytes(patch), ACCOUNT);
-    }
-
-    private ObjectNode tree(String json) {
-        try {
-            return (ObjectNode) mapper.readTree(bytes(json));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
-    }
-
-    private static byte[] bytes(String json) {
-        return json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
     }
 }

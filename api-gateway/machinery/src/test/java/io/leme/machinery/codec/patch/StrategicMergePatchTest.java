@@ -1,17 +1,16 @@
 package io.leme.machinery.codec.patch;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.CaseFile;
 import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /// The patches of `strategic-merges.txt`, whose head says how it is written.
@@ -24,7 +23,7 @@ class StrategicMergePatchTest {
     @Test
     void podsAreMergedAsInKubernetes() throws IOException {
         List<String> differences = new ArrayList<>();
-        List<String> lines = lines();
+        List<String> lines = CaseFile.lines(getClass(), "strategic-merges.txt");
         for (int i = 0; i < lines.size(); i += 3) {
             String patch = lines.get(i + 1).substring(2);
             ObjectNode expected = pod(lines.get(i + 2).substring(2));
@@ -44,19 +43,7 @@ class StrategicMergePatchTest {
         return reader.read(PatchType.STRATEGIC_MERGE_PATCH, JSON.writeValueAsBytes(patch), POD);
     }
 
-    private static ObjectNode pod(String spec) throws IOException {
-        ObjectNode pod = JSON.createObjectNode();
-        pod.set("spec", JSON.readTree(spec.replace('\'', '"')));
-        return pod;
-    }
-
-    private static List<String> lines() throws IOException {
-        String file = "strategic-merges.txt";
-        try (InputStream in = StrategicMergePatchTest.class.getResourceAsStream(file)) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                    .toList();
-        }
+    private static ObjectNode pod(String spec) {
+        return JSON.createObjectNode().set("spec", json(spec));
     }
 }

@@ -1,6 +1,6 @@
 package io.leme.machinery.codec.syntax;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.codec.JsonText;
@@ -61,9 +61,5 @@ class CanonicalJsonTest {
             }
         }
         assertThat(accepted).isGreaterThan(1000);
-    }
-
-    private static byte[] bytes(String text) {
-        return text.replace('\'', '"').getBytes(UTF_8);
     }
 }

@@ -1,11 +1,9 @@
 package io.leme.machinery.meta.option;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -92,11 +90,6 @@ class ApiDeleteOptionsTest {
     }
 
     private static ApiDeleteOptions fromBody(String json) {
-        try {
-            return ApiDeleteOptions.fromBody(
-                    (ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"')));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
+        return ApiDeleteOptions.fromBody(tree(json));
     }
 }

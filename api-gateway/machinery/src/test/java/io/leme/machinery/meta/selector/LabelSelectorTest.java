@@ -1,9 +1,10 @@
 package io.leme.machinery.meta.selector;
 
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,12 +112,8 @@ class LabelSelectorTest {
     }
 
     private static void assertRefused(String selector, String message) {
-        assertThatThrownBy(() -> LabelSelector.parse(selector))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused -> {
-                            assertThat(refused.status().code()).isEqualTo(400);
-                            assertThat(refused.status().message()).isEqualTo(message);
-                        });
+        ApiStatus refused = refusalOf(() -> LabelSelector.parse(selector));
+        assertThat(refused.code()).isEqualTo(400);
+        assertThat(refused.message()).isEqualTo(message);
     }
 }

@@ -8,11 +8,10 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Selectors;
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.certificate.SamplePodCertificate;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Optional;
@@ -264,7 +263,7 @@ class NodeAuthorizerTest extends EngineFixture {
     }
 
     private void delete(String pod) {
-        pods.delete(RequestContext.GATEWAY, name("default", pod), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(pods, name("default", pod));
     }
 
     private static String pod(String name, String node, String secret) {

@@ -1,7 +1,7 @@
 package io.leme.gateway.authz.rbac;
 
 import static io.leme.fixtures.Eventually.eventually;
-import static io.leme.gateway.authz.rbac.Cluster.tree;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.authn.ServiceAccountTokens;

@@ -1,6 +1,7 @@
 package io.leme.gateway.authz.rbac;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
@@ -10,6 +11,7 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.BuiltInRules;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.kind.BuiltInKinds;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
@@ -23,10 +25,8 @@ import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -110,19 +110,15 @@ final class Cluster implements AutoCloseable {
 
     /// Has the administrator put a field of a cluster-wide role or binding.
     void set(String kind, String name, String pointer, String json) {
-        resource(kind)
-                .patch(
-                        RequestContext.GATEWAY,
-                        new NamespacedName("", name),
-                        "",
-                        current -> {
-                            ObjectNode changed = current.deepCopy();
-                            int slash = pointer.lastIndexOf('/');
-                            ((ObjectNode) changed.at(pointer.substring(0, slash)))
-                                    .set(pointer.substring(slash + 1), tree(json).path("value"));
-                            return changed;
-                        },
-                        WriteOptions.DEFAULT);
+        GatewayWrites.edit(
+                resource(kind),
+                new NamespacedName("", name),
+                "",
+                changed -> {
+                    int slash = pointer.lastIndexOf('/');
+                    ((ObjectNode) changed.at(pointer.substring(0, slash)))
+                            .set(pointer.substring(slash + 1), tree(json).path("value"));
+                });
     }
 
     /// Sets fields at the top of a cluster-wide role or binding, and in its metadata.
@@ -142,7 +138,7 @@ final class Cluster implements AutoCloseable {
     }
 
     void delete(String kind, NamespacedName name) {
-        resource(kind).delete(RequestContext.GATEWAY, name, ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(resource(kind), name);
     }
 
     /// @param resource of the core group
@@ -152,14 +148,6 @@ final class Cluster implements AutoCloseable {
 
     Decision decide(User user, String verb, String resource, String namespace) {
         return granted.decide(user, new Action.OnResource(verb, "", resource, "", namespace, ""));
-    }
-
-    static ObjectNode tree(String json) {
-        try {
-            return (ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
     }
 
     Resource resource(String kind) {

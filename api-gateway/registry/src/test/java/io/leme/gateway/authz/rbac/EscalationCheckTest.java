@@ -1,6 +1,7 @@
 package io.leme.gateway.authz.rbac;
 
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -202,7 +203,7 @@ class EscalationCheckTest {
                         new RequestContext(BY_JANE, _ -> {}),
                         new NamespacedName("", name),
                         "",
-                        Cluster.tree(clusterRole(name, rules)),
+                        tree(clusterRole(name, rules)),
                         WriteOptions.DEFAULT);
     }
 

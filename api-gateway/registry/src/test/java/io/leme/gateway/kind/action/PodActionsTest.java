@@ -1,18 +1,18 @@
 package io.leme.gateway.kind.action;
 
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -81,7 +81,7 @@ class PodActionsTest extends EngineFixture {
     @Test
     void aPodThatIsBeingDeletedGoesToNoNode() {
         ApiObject pod = create(pods, POD.formatted(",'finalizers':['x.y/z']"));
-        pods.delete(RequestContext.GATEWAY, pod.name(), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(pods, pod.name());
 
         assertRefused(
                 409,
@@ -117,12 +117,7 @@ class PodActionsTest extends EngineFixture {
         create(budgets, BUDGET.formatted("two"));
         ObjectNode running = create(pods, POD.formatted("")).copy();
         running.withObject("/status").put("phase", "Running");
-        pods.update(
-                RequestContext.GATEWAY,
-                name("default", "p"),
-                "status",
-                running,
-                WriteOptions.DEFAULT);
+        GatewayWrites.update(pods, name("default", "p"), "status", running);
 
         assertRefused(
                 500,
@@ -188,12 +183,9 @@ class PodActionsTest extends EngineFixture {
                                 + "'lastTransitionTime':'2026-01-01T00:00:00Z'}]")
                         .formatted(healthy, reason));
 
-        assertThatThrownBy(() -> act("eviction", EVICTION))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused ->
-                                assertThat(refused.status().details().causes().getFirst().message())
-                                        .isEqualTo("The disruption budget b " + cause));
+        ApiStatus refused = refusalOf(() -> act("eviction", EVICTION));
+        assertThat(refused.details().causes().getFirst().message())
+                .isEqualTo("The disruption budget b " + cause);
     }
 
     @Test
@@ -212,14 +204,11 @@ class PodActionsTest extends EngineFixture {
         assertRefused(429, VIOLATION, () -> act("eviction", EVICTION));
 
         status(budgets, "b", "'currentHealthy':" + healthy);
-        budgets.patch(
-                RequestContext.GATEWAY,
+        mergePatch(
+                budgets,
                 budget.name(),
                 "",
-                read(
-                        PatchType.MERGE_PATCH,
-                        "{'spec':{'unhealthyPodEvictionPolicy':'" + policy + "'}}"),
-                WriteOptions.DEFAULT);
+                "{'spec':{'unhealthyPodEvictionPolicy':'" + policy + "'}}");
         act("eviction", EVICTION);
 
         assertRefused(404, "pods \"p\" not found", () -> pods.get(name("default", "p"), ""));
@@ -287,13 +276,7 @@ class PodActionsTest extends EngineFixture {
     }
 
     private ApiObject status(Resource resource, String name, String fields) {
-        return resource.patch(
-                        RequestContext.GATEWAY,
-                        name("default", name),
-                        "status",
-                        read(PatchType.MERGE_PATCH, "{'status':{" + fields + "}}"),
-                        WriteOptions.DEFAULT)
-                .object();
+        return mergePatch(resource, name("default", name), "status", "{'status':{" + fields + "}}");
     }
 
     private void act(String subresource, String body) {

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.pki.SampleIssuer;
 import java.time.Duration;
@@ -148,12 +147,11 @@ class CertificateKindsTest extends EngineFixture {
             create(requests, POD.request("a", "n"));
         }
         var _ =
-                requests.patch(
-                        RequestContext.GATEWAY,
+                GatewayWrites.patch(
+                        requests,
                         name("default", "a"),
                         "status",
-                        current -> current.deepCopy().set("status", status),
-                        WriteOptions.DEFAULT);
+                        current -> current.deepCopy().set("status", status));
     }
 
     private static Instant minute(int minutes) {

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.option.WriteOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,27 +58,18 @@ class EventsV1ValidationTest extends EngineFixture {
     }
 
     private ObjectNode replace(ObjectNode event) {
-        return newEvents
-                .update(
-                        RequestContext.GATEWAY,
-                        name("default", "e"),
-                        "",
-                        event.deepCopy(),
-                        WriteOptions.DEFAULT)
-                .object()
-                .copy();
+        return GatewayWrites.update(newEvents, name("default", "e"), "", event.deepCopy()).copy();
     }
 
     private ApiObject write(String fields) {
-        return newEvents.create(
-                RequestContext.GATEWAY,
+        return GatewayWrites.create(
+                newEvents,
                 "default",
                 tree(
                         "{'apiVersion':'events.k8s.io/v1','kind':'Event','metadata':{'name':'e'},"
                                 + "'regarding':{'kind':'Pod','namespace':'default','name':'p'},"
                                 + "'reason':'r',"
                                 + fields
-                                + "}"),
-                WriteOptions.DEFAULT);
+                                + "}"));
     }
 }

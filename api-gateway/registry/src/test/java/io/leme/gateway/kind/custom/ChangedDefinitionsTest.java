@@ -3,12 +3,11 @@ package io.leme.gateway.kind.custom;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,8 +27,7 @@ class ChangedDefinitionsTest extends CustomResourceDefinitionFixture {
 
         define("boats", OTHER.group(), "v1");
         eventually(() -> kinds.find(OTHER).isPresent());
-        definitions.delete(
-                RequestContext.GATEWAY, name("", "boats.b.example"), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(definitions, name("", "boats.b.example"));
         eventually(() -> kinds.find(OTHER).isEmpty());
 
         assertThat(gateway.boats()).isSameAs(boats);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -190,7 +191,7 @@ class CustomResourceDefinitionFinalizerTest extends CustomResourceDefinitionFixt
                 List.of(
                         "customresourcedefinitions.apiextensions.k8s.io",
                         "ingresses.networking.k8s.io")) {
-            definitions.delete(RequestContext.GATEWAY, name("", name), ApiDeleteOptions.DEFAULT);
+            GatewayWrites.delete(definitions, name("", name));
         }
 
         eventually(() ->

@@ -3,22 +3,19 @@ package io.leme.gateway.kind.custom;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.DeleteResult;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +87,7 @@ abstract class CustomResourceDefinitionFixture extends EngineFixture {
     }
 
     DeleteResult deleteDefinition() {
-        return definitions.delete(RequestContext.GATEWAY, DEFINITION, ApiDeleteOptions.DEFAULT);
+        return GatewayWrites.delete(definitions, DEFINITION);
     }
 
     void deleteDefinitionAndWait() {
@@ -113,16 +110,8 @@ abstract class CustomResourceDefinitionFixture extends EngineFixture {
             NamespacedName name,
             String subresource,
             Consumer<ObjectMeta> change) {
-        resource.patch(
-                RequestContext.GATEWAY,
-                name,
-                subresource,
-                current -> {
-                    ObjectNode object = current.deepCopy();
-                    change.accept(ObjectMeta.of(object));
-                    return object;
-                },
-                WriteOptions.DEFAULT);
+        GatewayWrites.edit(
+                resource, name, subresource, object -> change.accept(ObjectMeta.of(object)));
     }
 
     static AdmissionPlugin validating(

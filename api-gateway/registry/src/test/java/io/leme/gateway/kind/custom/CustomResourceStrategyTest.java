@@ -1,10 +1,10 @@
 package io.leme.gateway.kind.custom;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.codec.text.SettledParts;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +73,6 @@ class CustomResourceStrategyTest {
     }
 
     private static ObjectNode tree(String json) throws IOException {
-        return JsonText.parseStored(json.replace('\'', '"').getBytes(UTF_8));
+        return JsonText.parseStored(SingleQuotedJson.bytes(json));
     }
 }

@@ -5,19 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.WriteOptions;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,14 +49,7 @@ class CustomResourcesTest extends EngineFixture {
 
     @BeforeEach
     void define() {
-        controller =
-                CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        current::set,
-                        Activity.STANDARD);
+        controller = serveCustomKinds(current::set);
         createIn(definitions(), "", DEFINITION.formatted(5));
         eventually(() -> current.get().find(BOATS).isPresent());
         // A test that updates the definition would conflict with this write of its status.
@@ -193,7 +184,7 @@ class CustomResourcesTest extends EngineFixture {
 
     private ObjectNode patch(
             ApiObject boat, List<String> warnings, String patch, FieldValidation validation) {
-        byte[] body = patch.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        byte[] body = SingleQuotedJson.bytes(patch);
         return boats().patch(
                         new RequestContext(RequestContext.GATEWAY.requester(), warnings::add),
                         boat.name(),

@@ -4,10 +4,8 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.RequestContext;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,8 +31,7 @@ class DefinitionNamesTest extends CustomResourceDefinitionFixture {
         assertThat(condition(1, "reason")).isEqualTo("NotAccepted");
         assertThat(gateway.served()).isEmpty();
 
-        definitions.delete(
-                RequestContext.GATEWAY, name("", "ships.a.example"), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(definitions, name("", "ships.a.example"));
 
         eventually(() -> condition(1, "status").equals("True"));
         assertThat(gateway.served()).isPresent();
@@ -58,7 +55,7 @@ class DefinitionNamesTest extends CustomResourceDefinitionFixture {
 
         ObjectNode changed = definitions.get(DEFINITION, "").copy();
         changed.withArray("/spec/names/shortNames").add("ship");
-        definitions.update(RequestContext.GATEWAY, DEFINITION, "", changed, WriteOptions.DEFAULT);
+        GatewayWrites.update(definitions, DEFINITION, "", changed);
 
         eventually(() -> condition(0, "reason").equals("ShortNamesConflict"));
         assertThat(gateway.served().orElseThrow().definition().shortNames()).isEmpty();

@@ -1,16 +1,15 @@
 package io.leme.gateway.kind.custom;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.FieldError;
-import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
@@ -22,7 +21,7 @@ class LongListsTest {
     private static final String TEXTS = "{'items':{'type':'string'}}";
 
     @Test
-    void anAlternativeThatIsStoppedDecidesNothingForTheOthers() throws IOException {
+    void anAlternativeThatIsStoppedDecidesNothingForTheOthers() {
         assertThat(errors(TEXTS)).hasSize(1001);
         assertThat(errors("{'anyOf':[" + TEXTS + ",{}]}")).isEmpty();
         assertThat(errors("{'oneOf':[" + TEXTS + "," + TEXTS + ",{}]}")).isEmpty();
@@ -31,7 +30,7 @@ class LongListsTest {
     }
 
     @Test
-    void longEnumsTellNumbersFromTexts() throws IOException {
+    void longEnumsTellNumbersFromTexts() {
         String others = "{'items':{'enum':[" + "0,".repeat(20);
 
         assertThat(errors(others + "1]}}")).isEmpty();
@@ -39,7 +38,7 @@ class LongListsTest {
     }
 
     @Test
-    void defaultsAreChargedForEachElement() throws IOException {
+    void defaultsAreChargedForEachElement() {
         JsonNode schema = json("{'items':{'properties':{'a':{'default':" + NUMBERS + "}}}}");
         JsonNode list = json(Collections.nCopies(100, "{}").toString());
 
@@ -55,11 +54,7 @@ class LongListsTest {
         }
     }
 
-    private static List<FieldError> errors(String schema) throws IOException {
+    private static List<FieldError> errors(String schema) {
         return SchemaValidation.check(json(NUMBERS), null, json(schema));
-    }
-
-    private static JsonNode json(String text) throws IOException {
-        return new ObjectMapper().readTree(text.replace('\'', '"'));
     }
 }

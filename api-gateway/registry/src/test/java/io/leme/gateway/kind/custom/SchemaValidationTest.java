@@ -1,19 +1,14 @@
 package io.leme.gateway.kind.custom;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.CaseFile;
 import io.leme.machinery.meta.status.FieldError;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -21,10 +16,10 @@ class SchemaValidationTest {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     @Test
-    void everyValueIsJudgedAsInKubernetes() throws IOException {
+    void everyValueIsJudgedAsInKubernetes() {
         List<String> shown = new ArrayList<>();
         String schema = "{}";
-        List<String> lines = lines();
+        List<String> lines = CaseFile.lines(getClass(), "schemas.txt");
         for (String line : lines) {
             if (line.startsWith("= ")) {
                 schema = line.substring(2);
@@ -39,15 +34,6 @@ class SchemaValidationTest {
         }
 
         assertThat(shown).hasSizeGreaterThan(100).containsExactlyElementsOf(lines);
-    }
-
-    private static List<String> lines() throws IOException {
-        try (InputStream in = SchemaValidationTest.class.getResourceAsStream("schemas.txt")) {
-            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                    .toList();
-        }
     }
 
     @Test
@@ -107,24 +93,16 @@ class SchemaValidationTest {
     /// @param old the value before an update; null on create
     private static List<String> told(String schema, @Nullable String old, String value) {
         ObjectNode whole = JSON.objectNode();
-        whole.putObject("properties").set("spec", tree(schema));
+        whole.putObject("properties").set("spec", json(schema));
         ObjectNode object = JSON.objectNode();
-        object.set("spec", tree(value));
+        object.set("spec", json(value));
         ObjectNode before = old == null ? null : JSON.objectNode();
         if (before != null) {
-            before.set("spec", tree(old));
+            before.set("spec", json(old));
         }
         return SchemaValidation.check(object, before, whole).stream()
                 .map(FieldError::toString)
                 .toList();
-    }
-
-    private static JsonNode tree(String json) {
-        try {
-            return new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (JsonProcessingException broken) {
-            throw new AssertionError(broken);
-        }
     }
 
     private static List<FieldError> check(String format, String value) {

@@ -1,6 +1,6 @@
 package io.leme.gateway.kind.custom;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -81,9 +81,5 @@ class VersionSchemaTest {
                 new NamespacedName("", "a"),
                 bytes("{'kind':'A','apiVersion':'a.b/v1','metadata':{'name':'a'}," + fields + "}"),
                 1);
-    }
-
-    private static byte[] bytes(String text) {
-        return text.replace('\'', '"').getBytes(UTF_8);
     }
 }

@@ -27,6 +27,7 @@ import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -281,7 +282,7 @@ class WriteShortcutsTest {
     }
 
     private static ObjectNode tree(String json) {
-        return parse(json.replace('\'', '"').getBytes(UTF_8));
+        return parse(SingleQuotedJson.bytes(json));
     }
 
     private static ObjectNode parse(byte[] json) {

@@ -7,17 +7,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.network.allocation.IpFamily;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.CaseFile;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,9 +29,9 @@ class DualStackTest extends ServiceFixture {
 
     /// The rows share gateways, which are costly to build.
     @Test
-    void servicesAreCreatedAndChangedAsInKubernetes() throws IOException {
+    void servicesAreCreatedAndChangedAsInKubernetes() {
         Map<String, Gateway> gateways = new HashMap<>();
-        for (String line : rows()) {
+        for (String line : CaseFile.lines(getClass(), "families.txt")) {
             List<String> row = Stream.of(line.split("\\|", -1)).map(String::strip).toList();
             Gateway gateway =
                     gateways.computeIfAbsent(
@@ -54,16 +51,6 @@ class DualStackTest extends ServiceFixture {
                     .items()
                     .forEach(each -> gateway.delete(each.name().name()));
             assertThat(addresses()).as(line).isEmpty();
-        }
-    }
-
-    private List<String> rows() throws IOException {
-        try (InputStream text =
-                Objects.requireNonNull(getClass().getResourceAsStream("families.txt"))) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(each -> !each.startsWith("#"))
-                    .toList();
         }
     }
 

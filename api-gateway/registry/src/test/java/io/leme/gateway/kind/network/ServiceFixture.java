@@ -4,17 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.network.allocation.AddressRange;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.format.PortRange;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -35,26 +33,14 @@ public abstract class ServiceFixture extends EngineFixture {
 
         /// @param spec its fields, to which a port is added unless it has some
         public JsonNode create(String name, String spec) {
-            return services()
-                    .create(
-                            RequestContext.GATEWAY,
-                            "default",
-                            service(name, spec),
-                            WriteOptions.DEFAULT)
+            return GatewayWrites.create(services(), "default", service(name, spec))
                     .tree()
                     .path("spec");
         }
 
         /// Replaces the whole spec.
         public JsonNode replace(String name, String spec) {
-            return services()
-                    .update(
-                            RequestContext.GATEWAY,
-                            name("default", name),
-                            "",
-                            service(name, spec),
-                            WriteOptions.DEFAULT)
-                    .object()
+            return GatewayWrites.update(services(), name("default", name), "", service(name, spec))
                     .tree()
                     .path("spec");
         }
@@ -63,24 +49,13 @@ public abstract class ServiceFixture extends EngineFixture {
         public JsonNode change(String name, String fields) {
             ObjectNode service = services().get(name("default", name), "").copy();
             service.withObjectProperty("spec").setAll(tree("{" + fields + "}"));
-            return services()
-                    .update(
-                            RequestContext.GATEWAY,
-                            name("default", name),
-                            "",
-                            service,
-                            WriteOptions.DEFAULT)
-                    .object()
+            return GatewayWrites.update(services(), name("default", name), "", service)
                     .tree()
                     .path("spec");
         }
 
         public void delete(String name) {
-            services()
-                    .delete(
-                            RequestContext.GATEWAY,
-                            name("default", name),
-                            ApiDeleteOptions.DEFAULT);
+            GatewayWrites.delete(services(), name("default", name));
         }
 
         public void repair() {

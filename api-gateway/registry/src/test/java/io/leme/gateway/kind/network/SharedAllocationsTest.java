@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Base64;
@@ -251,7 +250,7 @@ class SharedAllocationsTest extends ServiceFixture {
                 "",
                 "{'metadata':{'name':'old','finalizers':['a.b/c']},"
                         + "'spec':{'cidrs':['10.2.0.0/30']}}");
-        cidrs.delete(RequestContext.GATEWAY, name("", "old"), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(cidrs, name("", "old"));
 
         IntStream.range(0, 4).forEach(i -> small.create("s" + i, ""));
 

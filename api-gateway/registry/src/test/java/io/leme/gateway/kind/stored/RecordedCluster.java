@@ -1,14 +1,13 @@
 package io.leme.gateway.kind.stored;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.codec.CaseFile;
 import io.leme.machinery.codec.JsonText;
-import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// What kube-apiserver has stored of one object of each kind, and what it has answered for it.
 public final class RecordedCluster {
@@ -23,7 +22,7 @@ public final class RecordedCluster {
     }
 
     public static List<Value> values() {
-        return lines("cluster.txt")
+        return CaseFile.lines(RecordedCluster.class, "cluster.txt").stream()
                 .map(line -> line.split(" ", 4))
                 .map(parts ->
                         new Value(
@@ -36,13 +35,7 @@ public final class RecordedCluster {
 
     /// The public key of service accounts, and tokens that kube-apiserver has signed.
     public static JsonNode credentials() {
-        return parse(lines("credentials.txt").findFirst().orElseThrow());
-    }
-
-    private static Stream<String> lines(String file) {
-        return BundledText.read(RecordedCluster.class, file)
-                .lines()
-                .filter(line -> !line.startsWith("#"));
+        return parse(CaseFile.lines(RecordedCluster.class, "credentials.txt").getFirst());
     }
 
     private static JsonNode parse(String json) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.machinery.codec.ApiObject;
@@ -18,7 +18,6 @@ import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,9 +51,7 @@ class RevisionDataTest {
                                     FieldValidation.STRICT)
                             .object();
 
-            assertSent(
-                    revisions.create(
-                            RequestContext.GATEWAY, "default", revision, WriteOptions.DEFAULT));
+            assertSent(GatewayWrites.create(revisions, "default", revision));
 
             assertKept(store, revisions);
         }

@@ -6,8 +6,8 @@ import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.cache.PatientCaches;
 import io.leme.gateway.kind.BuiltInKinds;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.ReadableRulesAdmission;
@@ -28,11 +28,11 @@ import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.FieldValidation;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -127,9 +127,7 @@ final class StoreFixture implements AutoCloseable {
         ObjectPatch patch =
                 new PatchReader(SCHEMAS)
                         .read(type, JsonText.compact(parse(json)), resource.definition().kind());
-        return resource.patch(
-                        RequestContext.GATEWAY, name, subresource, patch, WriteOptions.DEFAULT)
-                .object();
+        return GatewayWrites.patch(resource, name, subresource, patch);
     }
 
     /// Reads an object and writes it back, as `kubectl replace` does.
@@ -142,8 +140,7 @@ final class StoreFixture implements AutoCloseable {
                                 resource.definition().kind(),
                                 FieldValidation.STRICT)
                         .object();
-        return resource.update(RequestContext.GATEWAY, name, "", sent, WriteOptions.DEFAULT)
-                .object();
+        return GatewayWrites.update(resource, name, "", sent);
     }
 
     /// The protobuf value of an object of any version.
@@ -161,7 +158,7 @@ final class StoreFixture implements AutoCloseable {
 
     static JsonNode parse(String json) {
         try {
-            return JsonText.parseAny(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            return JsonText.parseAny(SingleQuotedJson.bytes(json));
         } catch (IOException broken) {
             throw new AssertionError(broken);
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -16,7 +17,6 @@ import io.leme.machinery.codec.ProtobufReader;
 import io.leme.machinery.codec.WireBuffer;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
@@ -80,13 +80,7 @@ class UnknownFieldsTest {
                                         PatchType.MERGE_PATCH,
                                         "{'status':{'message':'m'}}"),
                         () -> applyLabel(),
-                        () ->
-                                ((DeleteResult.LastState)
-                                                pods.delete(
-                                                        RequestContext.GATEWAY,
-                                                        NAME,
-                                                        ApiDeleteOptions.DEFAULT))
-                                        .object());
+                        () -> ((DeleteResult.LastState) GatewayWrites.delete(pods, NAME)).object());
         for (Supplier<ApiObject> write : writes) {
             ApiObject answer = write.get();
 

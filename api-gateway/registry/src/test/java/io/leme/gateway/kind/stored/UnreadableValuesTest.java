@@ -2,10 +2,12 @@ package io.leme.gateway.kind.stored;
 
 import static io.leme.fixtures.Eventually.eventually;
 import static io.leme.gateway.kind.stored.StoreFixture.tree;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.storage.ObjectWatch;
@@ -15,11 +17,10 @@ import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.StatusCause;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -117,9 +118,7 @@ class UnreadableValuesTest {
         assertThatThrownBy(() -> secrets.get(BAD, "0")).hasMessageContaining(KEY);
         assertThatThrownBy(() -> store.patch(secrets, BAD, "", PatchType.MERGE_PATCH, "{}"))
                 .hasMessageContaining(KEY);
-        assertThatThrownBy(
-                        () -> secrets.delete(RequestContext.GATEWAY, BAD, ApiDeleteOptions.DEFAULT))
-                .hasMessageContaining(KEY);
+        assertThatThrownBy(() -> GatewayWrites.delete(secrets, BAD)).hasMessageContaining(KEY);
         assertThatThrownBy(() -> secrets.watch("", options(Map.of("allowWatchBookmarks", "true"))))
                 .hasMessageContaining(KEY);
     }
@@ -213,7 +212,7 @@ class UnreadableValuesTest {
     }
 
     private void create(String name) {
-        secrets.create(RequestContext.GATEWAY, "default", secret(name), WriteOptions.DEFAULT);
+        GatewayWrites.create(secrets, "default", secret(name));
     }
 
     private static ObjectNode secret(String name) {
@@ -229,15 +228,9 @@ class UnreadableValuesTest {
     }
 
     private void assertListFails(String namespace, Map<String, String> query) {
-        assertThatThrownBy(() -> list(namespace, query))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        failure -> {
-                            assertThat(failure.status().reason()).isEqualTo("StorageReadError");
-                            assertThat(failure.status().details().causes())
-                                    .map(StatusCause::field)
-                                    .containsExactly(KEY);
-                        });
+        ApiStatus failure = refusalOf(() -> list(namespace, query));
+        assertThat(failure.reason()).isEqualTo("StorageReadError");
+        assertThat(failure.details().causes()).map(StatusCause::field).containsExactly(KEY);
     }
 
     private List<String> list(String namespace, Map<String, String> query) {

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.kind.BuiltInKinds;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.StoredType;
@@ -21,7 +21,6 @@ import io.leme.machinery.codec.ProtobufReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -85,9 +84,7 @@ class WrittenValuesTest {
                     "{'kind':'Role',"
                             + "'apiVersion':'rbac.authorization.k8s.io/v1',"
                             + "'metadata':{'name':'a'},'rules':[]}";
-            ApiObject created =
-                    roles.create(
-                            RequestContext.GATEWAY, "default", tree(role), WriteOptions.DEFAULT);
+            ApiObject created = GatewayWrites.create(roles, "default", tree(role));
 
             assertThat(store.text("/registry/roles/default/a")).startsWith("k8s\0");
             assertThat(roles.get(NAME, "").tree()).isEqualTo(created.tree());
@@ -101,14 +98,13 @@ class WrittenValuesTest {
         try (var store = new StoreFixture(StorageEncoding.JSON)) {
             Resource revisions = store.resource("controllerrevisions");
             ApiObject created =
-                    revisions.create(
-                            RequestContext.GATEWAY,
+                    GatewayWrites.create(
+                            revisions,
                             "default",
                             tree(
                                     "{'kind':'ControllerRevision','apiVersion':'apps/v1',"
                                             + "'metadata':{'name':'a'},'data':{'run':'a&&b'},"
-                                            + "'revision':1}"),
-                            WriteOptions.DEFAULT);
+                                            + "'revision':1}"));
 
             assertThat(store.text("/registry/controllerrevisions/default/a"))
                     .contains("\"data\":{\"run\":\"a\\u0026\\u0026b\"}");

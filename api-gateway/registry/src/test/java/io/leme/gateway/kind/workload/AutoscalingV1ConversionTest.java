@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.option.WriteOptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -48,8 +47,7 @@ class AutoscalingV1ConversionTest extends EngineFixture {
         ObjectNode object = older.get(name("default", "h"), "").copy();
         object.withObject("/spec").put("maxReplicas", 9).put("targetCPUUtilizationPercentage", 50);
 
-        older.update(
-                RequestContext.GATEWAY, name("default", "h"), "", object, WriteOptions.DEFAULT);
+        GatewayWrites.update(older, name("default", "h"), "", object);
 
         ObjectNode after = newer.get(name("default", "h"), "").tree();
         assertThat(after.at("/spec/maxReplicas").asInt()).isEqualTo(9);
@@ -69,12 +67,7 @@ class AutoscalingV1ConversionTest extends EngineFixture {
                         "{'currentReplicas':2,'desiredReplicas':3,"
                                 + "'currentCPUUtilizationPercentage':40}"));
 
-        older.update(
-                RequestContext.GATEWAY,
-                name("default", "h"),
-                "status",
-                object,
-                WriteOptions.DEFAULT);
+        GatewayWrites.update(older, name("default", "h"), "status", object);
 
         ObjectNode after = newer.get(name("default", "h"), "").tree();
         assertThat(after.at("/status/currentReplicas").asInt()).isEqualTo(2);

@@ -1,5 +1,6 @@
 package io.leme.gateway.registry.generic;
 
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,16 +9,16 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,24 +55,19 @@ class CreateOperationTest extends EngineFixture {
         RandomGenerator constant = () -> 0;
         create(configMapsWith(constant), GENERATED);
 
-        assertThatThrownBy(() -> create(configMapsWith(constant), GENERATED))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        refused -> {
-                            assertThat(refused.status().code()).isEqualTo(409);
-                            assertThat(refused.status().message())
-                                    .isEqualTo(
-                                            "configmaps \"job-bbbbb\" already exists, the server"
-                                                    + " was not able to generate a unique name for"
-                                                    + " the object");
-                            assertThat(refused.status().details().retryAfterSeconds()).isOne();
-                        });
+        ApiStatus refused = refusalOf(() -> create(configMapsWith(constant), GENERATED));
+        assertThat(refused.code()).isEqualTo(409);
+        assertThat(refused.message())
+                .isEqualTo(
+                        "configmaps \"job-bbbbb\" already exists, the server"
+                                + " was not able to generate a unique name for the object");
+        assertThat(refused.details().retryAfterSeconds()).isOne();
     }
 
     @Test
     void theNameOfATerminatingObjectIsNotFreeYet() {
         ApiObject held = create(configMaps, "{'metadata':{'name':'a','finalizers':['x.io/y']}}");
-        configMaps.delete(RequestContext.GATEWAY, held.name(), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(configMaps, held.name());
 
         assertRefused(
                 409,

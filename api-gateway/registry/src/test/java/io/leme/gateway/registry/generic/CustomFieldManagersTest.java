@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.FieldValidation;
@@ -71,7 +69,7 @@ class CustomFieldManagersTest extends EngineFixture {
     void aStoredEntryThatOwnsTheSpecAsAWholeCanRemoveItsParts() {
         ObjectNode boat = apply("v1", "one", "{'a':1,'b':1}").deepCopy();
         ((ObjectNode) boat.findValue("f:spec")).removeAll();
-        boats("v1").update(RequestContext.GATEWAY, BOAT, "", boat, WriteOptions.DEFAULT);
+        GatewayWrites.update(boats("v1"), BOAT, "", boat);
 
         assertThat(apply("v1", "one", "{'a':1}").path("spec")).isEqualTo(tree("{'a':1}"));
     }
@@ -97,14 +95,7 @@ class CustomFieldManagersTest extends EngineFixture {
                 "",
                 tree(definition),
                 WriteOptions.DEFAULT);
-        CustomResourceDefinitionController.start(
-                        catalog,
-                        served.dependencies(),
-                        stores,
-                        new NoServices(),
-                        published -> custom = published,
-                        Activity.STANDARD)
-                .close();
+        serveCustomKinds(published -> custom = published).close();
     }
 
     private Resource boats(String version) {

@@ -11,6 +11,7 @@ import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -19,7 +20,6 @@ import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -214,7 +214,7 @@ class PartialParsingTest {
 
     private static JsonNode json(String text) {
         try {
-            return JsonText.parseAny(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            return JsonText.parseAny(SingleQuotedJson.bytes(text));
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
         }

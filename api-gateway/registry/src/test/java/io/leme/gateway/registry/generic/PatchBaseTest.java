@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.meta.option.WriteOptions;
 import org.junit.jupiter.api.Test;
 
 class PatchBaseTest extends EngineFixture {
@@ -31,15 +30,13 @@ class PatchBaseTest extends EngineFixture {
     }
 
     private ObjectNode patched(String path) {
-        return nodes.patch(
-                        RequestContext.GATEWAY,
+        return GatewayWrites.patch(
+                        nodes,
                         name("", "n"),
                         "",
                         read(
                                 PatchType.JSON_PATCH,
-                                "[{'op':'replace','path':'" + path + "','value':true}]"),
-                        WriteOptions.DEFAULT)
-                .object()
+                                "[{'op':'replace','path':'" + path + "','value':true}]"))
                 .tree();
     }
 }

@@ -3,13 +3,12 @@ package io.leme.gateway.registry.generic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,8 +88,7 @@ class ReadOperationsTest extends EngineFixture {
 
         try (ObjectWatch watch = watch("resourceVersion", Long.toString(version))) {
             assertThat(next(watch)).isEqualTo("ADDED b");
-            configMaps.delete(
-                    RequestContext.GATEWAY, name("default", "a"), ApiDeleteOptions.DEFAULT);
+            GatewayWrites.delete(configMaps, name("default", "a"));
             assertThat(next(watch)).isEqualTo("DELETED a");
         }
     }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
@@ -77,12 +77,11 @@ class UpdateOperationTest extends EngineFixture {
                 404,
                 "configmaps \"a\" not found",
                 () ->
-                        configMaps.update(
-                                RequestContext.GATEWAY,
+                        GatewayWrites.update(
+                                configMaps,
                                 name("default", "a"),
                                 "",
-                                tree("{'metadata':{'name':'a'}}"),
-                                WriteOptions.DEFAULT));
+                                tree("{'metadata':{'name':'a'}}")));
         assertThat(configMaps.list("default", ListOptions.ALL).items()).isEmpty();
     }
 
@@ -151,7 +150,7 @@ class UpdateOperationTest extends EngineFixture {
     @Test
     void aDryRunOfTheLastFinalizerRemovesNothing() {
         ApiObject held = create(configMaps, "{'metadata':{'name':'a','finalizers':['x.io/y']}}");
-        configMaps.delete(RequestContext.GATEWAY, held.name(), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(configMaps, held.name());
 
         configMaps.patch(
                 RequestContext.GATEWAY,
@@ -179,15 +178,7 @@ class UpdateOperationTest extends EngineFixture {
                     return object;
                 };
 
-        ApiObject after =
-                configMaps
-                        .patch(
-                                RequestContext.GATEWAY,
-                                made.name(),
-                                "",
-                                append,
-                                WriteOptions.DEFAULT)
-                        .object();
+        ApiObject after = GatewayWrites.patch(configMaps, made.name(), "", append);
 
         assertThat(seen).containsExactly("1", "2");
         assertThat(after.tree().at("/data/n").asText()).isEqualTo("23");
@@ -217,7 +208,7 @@ class UpdateOperationTest extends EngineFixture {
     @Test
     void anUpdateCannotEndOrPostponeADeletion() {
         ApiObject held = create(configMaps, "{'metadata':{'name':'a','finalizers':['x.io/y']}}");
-        configMaps.delete(RequestContext.GATEWAY, held.name(), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(configMaps, held.name());
         ObjectNode terminating = configMaps.get(held.name(), "").copy();
         ObjectMeta.of(terminating).set("deletionTimestamp", "");
 

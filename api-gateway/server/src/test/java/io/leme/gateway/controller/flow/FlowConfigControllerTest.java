@@ -8,15 +8,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -86,8 +84,7 @@ class FlowConfigControllerTest extends EngineFixture {
         eventually(() -> schema("own").at("/status/conditions/0/reason").asText().equals("Found"));
         assertThat(schemaOf(VERSION, "jane")).isEqualTo("own");
 
-        levels.delete(
-                RequestContext.GATEWAY, new NamespacedName("", "own"), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(levels, new NamespacedName("", "own"));
         eventually(() -> !metrics.scrape().contains("\"own\""));
     }
 
@@ -110,8 +107,7 @@ class FlowConfigControllerTest extends EngineFixture {
         // No controller writes these, because one that is closed still finishes its current step.
         new FlowObjects(flowSchemas, levels, InstantSource.system()).ensureStandard();
         setPrecedence("probes", "true");
-        levels.delete(
-                RequestContext.GATEWAY, new NamespacedName("", "system"), ApiDeleteOptions.DEFAULT);
+        GatewayWrites.delete(levels, new NamespacedName("", "system"));
         long revision = keys.revision();
 
         startController(false);
@@ -126,18 +122,15 @@ class FlowConfigControllerTest extends EngineFixture {
     }
 
     private void setPrecedence(String name, String autoupdate) {
-        flowSchemas.patch(
-                RequestContext.GATEWAY,
+        GatewayWrites.edit(
+                flowSchemas,
                 new NamespacedName("", name),
                 "",
-                current -> {
-                    ObjectNode changed = current.deepCopy();
+                changed -> {
                     changed.withObject("/spec").put("matchingPrecedence", 7);
                     changed.withObject("/metadata/annotations")
                             .put("apf.kubernetes.io/autoupdate-spec", autoupdate);
-                    return changed;
-                },
-                WriteOptions.DEFAULT);
+                });
     }
 
     private ObjectNode schema(String name) {

@@ -5,36 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.kind.BuiltInKinds;
+import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.VersionConversion;
-import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.registry.generic.StoredResource;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
-import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,13 +45,8 @@ class GarbageCollectorTest {
     private volatile Runnable beforeDeletion = () -> {};
     private final HeapKeySpace keys = new HeapKeySpace();
     private final ResourceCatalog catalog =
-            BuiltInKinds.catalog(
-                    new ResourceDependencies(
-                            new KindSchemas(SharedSchemas.BUILT_IN),
-                            new AdmissionChain(List.of(new DeletionHook())),
-                            InstantSource.fixed(Instant.parse("2026-11-23T00:00:00Z")),
-                            new Random(7)),
-                    type -> new KeyObjectStore(keys, type, System::nanoTime));
+            EngineFixture.builtInCatalog(
+                    keys::objectStore, Instant.parse("2026-11-23T00:00:00Z"), new DeletionHook());
 
     @Test
     void aKindThatCannotBeConvertedHoldsNothingElseUp() {
@@ -100,12 +87,7 @@ class GarbageCollectorTest {
         KeySpace.Entry readable = keys.read("/registry/secrets/default/kept").entries().getFirst();
         keys.put(readable.key(), new byte[] {1}, readable.modRevision());
         long damaged = keys.revision();
-        var orphaning =
-                new ApiDeleteOptions(
-                        false, "", "", Optional.empty(), Optional.of(PropagationPolicy.ORPHAN));
-        catalog.find(CONFIG_MAPS)
-                .orElseThrow()
-                .delete(RequestContext.GATEWAY, new NamespacedName("default", "owner"), orphaning);
+        delete("owner", PropagationPolicy.ORPHAN);
         var asked = new AtomicInteger();
         Predicate<String> healsAtSecondLook =
                 _ -> {
@@ -179,14 +161,12 @@ class GarbageCollectorTest {
                 .put("name", owner)
                 .put("uid", uid)
                 .put("blockOwnerDeletion", true);
-        maps.update(RequestContext.GATEWAY, name, "", owned, WriteOptions.DEFAULT);
+        GatewayWrites.update(maps, name, "", owned);
     }
 
     private void delete(String name, PropagationPolicy policy) {
-        var options = new ApiDeleteOptions(false, "", "", Optional.empty(), Optional.of(policy));
-        catalog.find(CONFIG_MAPS)
-                .orElseThrow()
-                .delete(RequestContext.GATEWAY, new NamespacedName("default", name), options);
+        Resource maps = catalog.find(CONFIG_MAPS).orElseThrow();
+        GatewayWrites.delete(maps, new NamespacedName("default", name), policy);
     }
 
     /// Each further attempt would fail and be logged, thousands after a large deletion.

@@ -21,7 +21,7 @@ import io.leme.gateway.http.session.ProcessStreams;
 import io.leme.gateway.http.wire.BackgroundTask;
 import io.leme.gateway.http.wire.BytePipe;
 import io.leme.gateway.kind.BuiltInKinds;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.ResourceDependencies;
@@ -31,7 +31,6 @@ import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.PodLogOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -146,7 +145,7 @@ class StreamBudgetTest {
         ObjectNode object = (ObjectNode) new YAMLMapper().readTree(yaml);
         object.put("apiVersion", "v1").put("kind", resource.definition().kind().kind());
         String namespace = resource.definition().namespaced() ? "default" : "";
-        resource.create(RequestContext.GATEWAY, namespace, object, WriteOptions.DEFAULT);
+        GatewayWrites.create(resource, namespace, object);
     }
 
     /// All requests but those for logs ask for a WebSocket.

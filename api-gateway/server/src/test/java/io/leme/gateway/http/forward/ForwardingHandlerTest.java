@@ -11,15 +11,13 @@ import io.leme.gateway.http.GetRequests;
 import io.leme.gateway.http.openapi.OpenApiDocuments;
 import io.leme.gateway.http.openapi.OpenApiV2Handler;
 import io.leme.gateway.http.openapi.OpenApiV3Handler;
-import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.option.WriteOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,9 +49,7 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
 
         assertThat(send("/apis/a.example/v1/moved", "GET", "")).startsWith("502 the backend");
 
-        var _ =
-                apis.delete(
-                        RequestContext.GATEWAY, name("", "v1.a.example"), ApiDeleteOptions.DEFAULT);
+        var _ = GatewayWrites.delete(apis, name("", "v1.a.example"));
         assertEventually(() -> assertThat(send("GET", "")).isEqualTo("200 own"));
     }
 
@@ -150,7 +146,7 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
         awaitAvailable();
         var all = new ResourceCatalog(List.of(namespaces, resource("", "pods"), found.getFirst()));
         ApiObject port = createIn(namespaces, "", "{'metadata':{'name':'port'}}");
-        var _ = namespaces.delete(RequestContext.GATEWAY, port.name(), ApiDeleteOptions.DEFAULT);
+        var _ = GatewayWrites.delete(namespaces, port.name());
 
         var settings =
                 new NamespaceControllerSettings(
@@ -168,8 +164,7 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
         ObjectNode moved = apis.get(name("", "v1.a.example"), "").copy();
         moved.withObject("/spec/service").put("name", "missing");
 
-        apis.update(
-                RequestContext.GATEWAY, name("", "v1.a.example"), "", moved, WriteOptions.DEFAULT);
+        GatewayWrites.update(apis, name("", "v1.a.example"), "", moved);
 
         assertEventually(() -> assertThat(condition()).startsWith("False ServiceNotFound"));
         assertThat(servers.states())

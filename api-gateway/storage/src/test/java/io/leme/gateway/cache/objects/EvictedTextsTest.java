@@ -1,9 +1,9 @@
 package io.leme.gateway.cache.objects;
 
 import static io.leme.fixtures.Eventually.eventually;
-import static io.leme.gateway.cache.objects.TestPods.selecting;
+import static io.leme.gateway.storage.StorageSamples.selection;
+import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.cache.CacheSettings;
@@ -76,8 +76,8 @@ class EvictedTextsTest {
         for (SelectionPredicate selection :
                 List.of(
                         SelectionPredicate.EVERYTHING,
-                        selecting("a", "app in (a1,a70,a149)", ""),
-                        selecting("", "", "spec.nodeName=n3,status.phase=Pending"))) {
+                        selection("a", "app in (a1,a70,a149)", ""),
+                        selection("", "", "spec.nodeName=n3,status.phase=Pending"))) {
             ListQuery query = ListQuery.mostRecent(selection);
             assertThat(texts(cache.list(query))).isNotEmpty().isEqualTo(texts(below.list(query)));
         }
@@ -90,7 +90,7 @@ class EvictedTextsTest {
         ApiObject.Completion nothing = _ -> looks.incrementAndGet() < 0;
         ListQuery query =
                 ListQuery.mostRecent(
-                        selecting("", "", "spec.nodeName!=n3")
+                        selection("", "", "spec.nodeName!=n3")
                                 .withReading(each -> each.completed(nothing)));
 
         for (int list = 0; list < 2; list++) {
@@ -121,17 +121,14 @@ class EvictedTextsTest {
         setPhase(name(100), "Running");
         keys.compact(keys.revision());
 
-        assertThatThrownBy(() -> texts(all))
-                .isInstanceOfSatisfying(
-                        ApiException.class,
-                        failure -> assertThat(failure.status().code()).isEqualTo(410));
+        assertThat(refusalOf(() -> texts(all)).code()).isEqualTo(410);
     }
 
     @Test
     void watchesGetTheLastStateOfWhatLeavesTheirSelection() throws InterruptedException {
         var query =
                 new WatchQuery(
-                        selecting("", "", "status.phase=Pending"),
+                        selection("", "", "status.phase=Pending"),
                         new WatchQuery.Start.Now(),
                         false,
                         Duration.ofHours(1));

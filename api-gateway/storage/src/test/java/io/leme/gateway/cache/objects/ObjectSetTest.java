@@ -1,7 +1,7 @@
 package io.leme.gateway.cache.objects;
 
 import static io.leme.gateway.cache.objects.TestPods.SPEC_BYTES;
-import static io.leme.gateway.cache.objects.TestPods.selecting;
+import static io.leme.gateway.storage.StorageSamples.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -41,7 +41,7 @@ class ObjectSetTest {
             }
             assertThat(before.scope(SelectionPredicate.EVERYTHING, "")).isEqualTo(were);
             for (String fields : List.of("", "spec.nodeName=" + node, "metadata.name=p-1")) {
-                SelectionPredicate selection = selecting(namespace, "", fields);
+                SelectionPredicate selection = selection(namespace, "", fields);
                 assertThat(pods.candidates(selection).scope(selection, ""))
                         .isEqualTo(
                                 model.values().stream()

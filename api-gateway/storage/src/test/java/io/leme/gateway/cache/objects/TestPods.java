@@ -2,13 +2,10 @@ package io.leme.gateway.cache.objects;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.selector.FieldSelector;
-import io.leme.machinery.meta.selector.LabelSelector;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -45,14 +42,5 @@ final class TestPods {
         byte[] bytes = new byte[length / 2];
         new Random(seed).nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
-    }
-
-    static SelectionPredicate selecting(String namespace, String labels, String fields) {
-        FieldSelector selector = FieldSelector.parse(fields);
-        return new SelectionPredicate(
-                namespace,
-                selector.requiredValue("metadata.name"),
-                LabelSelector.parse(labels),
-                selector);
     }
 }

@@ -2,26 +2,19 @@ package io.leme.gateway.storage.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.storage.StorageSamples;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;
-import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.NamespacedName;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class OwnWritesTest {
     private static final String KEY = "/registry/things/default/a";
 
     private final ObjectValues values =
-            ObjectValues.ofJson(
-                    new StoredType(
-                            new GroupResource("", "things"),
-                            new GroupVersionKind("", "v1", "Thing"),
-                            "/registry/things/",
-                            (_, _) -> ""));
+            ObjectValues.ofJson(StorageSamples.coreType("things", "Thing"));
     private final OwnWrites writes = values.ownWrites();
 
     @Test
@@ -80,7 +73,7 @@ class OwnWritesTest {
         String text = "{'kind':'Thing','apiVersion':'v1','metadata':{'name':'a'}," + fields + "}";
         return values.prepare(
                 new NamespacedName("default", "a"),
-                JsonText.parseStored(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)),
+                JsonText.parseStored(SingleQuotedJson.bytes(text)),
                 null);
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.gateway.storage.keyed;
 
+import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
 import java.util.ArrayList;
@@ -84,6 +85,11 @@ public final class HeapKeySpace implements KeySpace {
     /// The newest revision.
     public synchronized long revision() {
         return revision;
+    }
+
+    /// The objects of a type in these keys, without a cache.
+    public KeyObjectStore objectStore(StoredType type) {
+        return new KeyObjectStore(this, type, System::nanoTime);
     }
 
     @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.storage.StorageSamples;
 import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.gateway.storage.format.StorageEncoding;
@@ -13,8 +13,6 @@ import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.machinery.codec.ProtobufReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
-import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.ArrayList;
@@ -31,12 +29,7 @@ class ValueWriteTest {
                             new KindSchemas(SharedSchemas.BUILT_IN),
                             _ -> ValueTransformer.IDENTITY,
                             StorageEncoding.JSON)
-                    .of(
-                            new StoredType(
-                                    new GroupResource("", "secrets"),
-                                    new GroupVersionKind("", "v1", "Secret"),
-                                    "/registry/secrets/",
-                                    (_, _) -> ""));
+                    .of(StorageSamples.coreType("secrets", "Secret"));
     private final List<byte[]> stored = new ArrayList<>();
 
     @Test

@@ -7,20 +7,14 @@ import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.gateway.storage.StorageSamples;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
-import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.GroupVersionKind;
 import org.junit.jupiter.api.Test;
 
 class WindowedKeySpaceTest {
-    private static final StoredType MAPS =
-            new StoredType(
-                    new GroupResource("", "configmaps"),
-                    new GroupVersionKind("", "v1", "ConfigMap"),
-                    "/registry/configmaps/",
-                    (_, _) -> "");
+    private static final StoredType MAPS = StorageSamples.coreType("configmaps", "ConfigMap");
 
     private final HeapKeySpace keys = new HeapKeySpace();
     private long oldest;

@@ -1,5 +1,6 @@
 package io.leme.gateway.storage.watch;
 
+import static io.leme.gateway.storage.StorageSamples.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.storage.ReadVersion;
@@ -155,8 +156,7 @@ class CursorWatchModelTest {
                 List<ApiObject> state = withState ? state() : List.of();
                 var query =
                         new WatchQuery(
-                                WatchedPods.selection(
-                                        selector.namespace, selector.labels, selector.fields),
+                                selection(selector.namespace, selector.labels, selector.fields),
                                 withState
                                         ? new WatchQuery.Start.WithState(
                                                 new ReadVersion.Any(), true)

@@ -1,6 +1,7 @@
 package io.leme.gateway.storage.watch;
 
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.gateway.storage.StorageSamples.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.storage.ObjectWatch;
@@ -176,10 +177,7 @@ class CursorWatchTest {
         long now = pods.history.revision();
         var query =
                 new WatchQuery(
-                        WatchedPods.selection("", "", fields),
-                        new WatchQuery.Start.After(now),
-                        true,
-                        LIFETIME);
+                        selection("", "", fields), new WatchQuery.Start.After(now), true, LIFETIME);
         ObjectWatch watch = pods.watches.open(query, List.of(), now);
         watch.whenReady(told::incrementAndGet);
         return watch;

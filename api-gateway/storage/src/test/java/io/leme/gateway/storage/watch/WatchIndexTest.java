@@ -1,5 +1,6 @@
 package io.leme.gateway.storage.watch;
 
+import static io.leme.gateway.storage.StorageSamples.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -55,12 +56,12 @@ class WatchIndexTest {
     void aChangeVisitsNoWatchOfOtherObjects(String namespace, String labels, String fields) {
         for (String each : List.of("1", "2", "3")) {
             add(
-                    WatchedPods.selection(
+                    selection(
                             namespace.replace("#", each),
                             labels.replace("#", each),
                             fields.replace("#", each)));
         }
-        CursorWatch own = add(WatchedPods.selection("a", "app=web,color=red", ""));
+        CursorWatch own = add(selection("a", "app=web,color=red", ""));
 
         assertThat(candidates(pod("red"), pod("red"))).containsExactly(own);
     }
@@ -79,7 +80,7 @@ class WatchIndexTest {
                 "!a,!b,!c,!d,!e,!f,!g,!h,!i"
             })
     void aWatchIsFoundByTheStateBeforeOrAfterUntilItIsRemoved(String labels) {
-        SelectionPredicate selection = WatchedPods.selection("a", labels, "spec.nodeName=n");
+        SelectionPredicate selection = selection("a", labels, "spec.nodeName=n");
         CursorWatch watch = add(selection);
 
         assertThat(candidates(null, pod("red"))).containsExactly(watch);
@@ -97,8 +98,7 @@ class WatchIndexTest {
     void aHugeSetTakesOneEdge() {
         String others =
                 IntStream.range(0, 1000).mapToObj(i -> ",c" + i).collect(Collectors.joining());
-        SelectionPredicate selection =
-                WatchedPods.selection("", "color in (red" + others + ")", "");
+        SelectionPredicate selection = selection("", "color in (red" + others + ")", "");
 
         assertThat(index.add(open(), selection)).isOne();
         assertThat(candidates(null, pod("red"))).hasSize(1);
@@ -106,7 +106,7 @@ class WatchIndexTest {
 
     @Test
     void anUnreadableValueIsOfferedWhateverItsLabels() {
-        CursorWatch watch = add(WatchedPods.selection("a", "color=blue", ""));
+        CursorWatch watch = add(selection("a", "color=blue", ""));
 
         assertThat(candidates(null, pod("red").unreadable(new ApiObject.ReadError("k", "damaged"))))
                 .containsExactly(watch);

@@ -14,8 +14,6 @@ import io.leme.machinery.codec.compact.IndirectText;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.selector.FieldSelector;
-import io.leme.machinery.meta.selector.LabelSelector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -160,15 +158,6 @@ final class WatchedPods implements AutoCloseable {
                 watches.publish(changes, 0);
             }
         }
-    }
-
-    static SelectionPredicate selection(String namespace, String labels, String fields) {
-        FieldSelector parsed = FieldSelector.parse(fields);
-        return new SelectionPredicate(
-                namespace,
-                parsed.requiredValue("metadata.name"),
-                LabelSelector.parse(labels),
-                parsed);
     }
 
     @Override
