@@ -1,5 +1,6 @@
 package io.leme.gateway.authn;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -168,7 +169,7 @@ class AuthenticatorTest {
     @Test
     void aTokenOfTheTableIsForTheGatewayAlone() {
         var tokens = parse(TABLE);
-        var shown = new Credentials(List.of(), Optional.of("secret"), List.of("vault"));
+        var shown = bearing("secret", "vault");
 
         assertThat(tokens.authenticate(shown)).isEqualTo(new AuthenticationResult.Absent());
     }
@@ -213,9 +214,5 @@ class AuthenticatorTest {
     private PkiDirectory open(String authority) {
         Clock clock = Clock.fixed(NOW, ZoneOffset.UTC);
         return PkiDirectory.open(temporary.resolve(authority), clock, new SecureRandom());
-    }
-
-    private static Credentials bearing(String token) {
-        return new Credentials(List.of(), Optional.of(token));
     }
 }

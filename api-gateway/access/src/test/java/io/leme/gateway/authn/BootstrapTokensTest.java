@@ -1,5 +1,6 @@
 package io.leme.gateway.authn;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.meta.NamespacedName;
@@ -9,7 +10,6 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +92,6 @@ class BootstrapTokensTest {
     }
 
     private AuthenticationResult verdict(String token) {
-        return authenticator.authenticate(new Credentials(List.of(), Optional.of(token)));
+        return authenticator.authenticate(bearing(token));
     }
 }

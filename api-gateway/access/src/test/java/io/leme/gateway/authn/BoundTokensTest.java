@@ -1,13 +1,12 @@
 package io.leme.gateway.authn;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
+import static io.leme.gateway.authn.SampleTokens.newTokenKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.audit.AuditAnnotations;
 import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.meta.NamespacedName;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -26,7 +25,7 @@ class BoundTokensTest {
     private final KnownObjects objects = new KnownObjects().add("serviceaccounts", ROBOT, "u1");
     private final ServiceAccountTokens tokens =
             new ServiceAccountTokens(
-                    keys(),
+                    newTokenKeys(),
                     TokenScope.STANDARD,
                     InstantSource.fixed(NOW),
                     UUID::randomUUID,
@@ -107,7 +106,7 @@ class BoundTokensTest {
         var scope = new TokenScope(List.of("api"), List.of("api"), Optional.empty(), extend, true);
         var later =
                 new ServiceAccountTokens(
-                        keys(),
+                        newTokenKeys(),
                         scope,
                         InstantSource.fixed(NOW.plusSeconds(4000)),
                         UUID::randomUUID,
@@ -124,9 +123,7 @@ class BoundTokensTest {
         var audit = new AuditAnnotations(AuditLevel.METADATA);
 
         AuthenticationResult result =
-                audit.around(() ->
-                        later.authenticate(
-                                new Credentials(List.of(), Optional.of(token), List.of(audience))));
+                audit.around(() -> later.authenticate(bearing(token, audience)));
 
         assertThat(result instanceof AuthenticationResult.Known).isEqualTo(outlasts);
         assertThat(audit.toMap().get("authentication.k8s.io/stale-token"))
@@ -142,7 +139,7 @@ class BoundTokensTest {
     }
 
     private AuthenticationResult verdict(String token) {
-        return tokens.authenticate(new Credentials(List.of(), Optional.of(token)));
+        return tokens.authenticate(bearing(token));
     }
 
     private String issue(ServiceAccountClaims.Bound... bound) {
@@ -154,16 +151,5 @@ class BoundTokensTest {
                         List.of(bound),
                         NOW,
                         NOW.plusSeconds(600)));
-    }
-
-    static TokenKeys keys() {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(256);
-            KeyPair pair = generator.generateKeyPair();
-            return new TokenKeys(pair.getPrivate(), List.of(pair.getPublic()));
-        } catch (GeneralSecurityException broken) {
-            throw new AssertionError(broken);
-        }
     }
 }

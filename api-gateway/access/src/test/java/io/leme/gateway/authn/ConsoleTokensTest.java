@@ -1,5 +1,6 @@
 package io.leme.gateway.authn;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.meta.User;
@@ -7,7 +8,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +79,6 @@ class ConsoleTokensTest {
                 _ -> {
                     throw new AssertionError("the token was passed on");
                 };
-        return tokens.before(others).authenticate(new Credentials(List.of(), Optional.of(token)));
+        return tokens.before(others).authenticate(bearing(token));
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.gateway.authn;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
+import static io.leme.gateway.authn.SampleTokens.newTokenKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.audit.AuditAnnotations;
@@ -29,7 +31,7 @@ class SecretTokensTest {
             "sub":"system:serviceaccount:team:robot"}\
             """;
 
-    private final TokenKeys keys = BoundTokensTest.keys();
+    private final TokenKeys keys = newTokenKeys();
     private final KnownObjects objects = new KnownObjects().add("serviceaccounts", ROBOT, "u1");
     private final ServiceAccountTokens tokens =
             new ServiceAccountTokens(
@@ -93,7 +95,7 @@ class SecretTokensTest {
         String token = signed(PAYLOAD);
         store(token);
 
-        var shown = new Credentials(List.of(), Optional.of(token), List.of("vault"));
+        var shown = bearing(token, "vault");
         assertThat(tokens.authenticate(shown)).isInstanceOf(AuthenticationResult.Refused.class);
     }
 
@@ -127,7 +129,7 @@ class SecretTokensTest {
                         UUID::randomUUID,
                         new KnownObjects());
 
-        assertThat(trusting.authenticate(new Credentials(List.of(), Optional.of(signed(PAYLOAD)))))
+        assertThat(trusting.authenticate(bearing(signed(PAYLOAD))))
                 .isInstanceOf(AuthenticationResult.Known.class);
     }
 
@@ -136,7 +138,7 @@ class SecretTokensTest {
     }
 
     private AuthenticationResult verdict(String token) {
-        return tokens.authenticate(new Credentials(List.of(), Optional.of(token)));
+        return tokens.authenticate(bearing(token));
     }
 
     private String signed(String payload) {

@@ -1,5 +1,8 @@
 package io.leme.gateway.authn;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
+import static io.leme.gateway.authn.SampleTokens.encoded;
+import static io.leme.gateway.authn.SampleTokens.newKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.jwt.JsonWebKeys;
@@ -9,14 +12,12 @@ import io.leme.machinery.meta.User;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -31,7 +32,7 @@ class ServiceAccountTokensTest {
     private static final String CREDENTIAL_ID = "authentication.kubernetes.io/credential-id";
     private static final UUID ID = UUID.fromString("0e9bd1ba-4a4e-4c6c-b1a1-0d3a9de0a3f7");
 
-    private final KeyPair keys = newKeys();
+    private final KeyPair keys = newKeys("EC", 256);
 
     @Test
     void aTokenNamesItsAccountAndTheGroupsOfAccounts() {
@@ -140,7 +141,7 @@ class ServiceAccountTokensTest {
 
         assertThat(tokens.authenticate(bearing(token)))
                 .isInstanceOf(AuthenticationResult.Refused.class);
-        var shown = new Credentials(List.of(), Optional.of(token), List.of("bank", "vault"));
+        var shown = bearing(token, "bank", "vault");
         assertThat(tokens.authenticate(shown))
                 .isInstanceOfSatisfying(
                         AuthenticationResult.Known.class,
@@ -161,7 +162,7 @@ class ServiceAccountTokensTest {
                     .as(bad)
                     .isInstanceOf(AuthenticationResult.Refused.class);
         }
-        assertThat(tokens(NOW, newKeys(), "u1").authenticate(bearing(token)))
+        assertThat(tokens(NOW, newKeys("EC", 256), "u1").authenticate(bearing(token)))
                 .isInstanceOf(AuthenticationResult.Refused.class);
     }
 
@@ -244,28 +245,5 @@ class ServiceAccountTokensTest {
 
     private static String decoded(String part) {
         return new String(Base64.getUrlDecoder().decode(part), StandardCharsets.UTF_8);
-    }
-
-    private static String encoded(String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-    }
-
-    private static Credentials bearing(String token) {
-        return new Credentials(List.of(), Optional.of(token));
-    }
-
-    private static KeyPair newKeys() {
-        return newKeys("EC", 256);
-    }
-
-    private static KeyPair newKeys(String kind, int bits) {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(kind);
-            generator.initialize(bits);
-            return generator.generateKeyPair();
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError(e);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.gateway.authn;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,16 +41,11 @@ class TokenWebhookTest {
 
     private Instant now = Instant.EPOCH;
 
-    private static ProviderServer server;
+    @AutoClose private static ProviderServer server;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         server = new ProviderServer(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test
@@ -240,7 +236,6 @@ class TokenWebhookTest {
 
     private static AuthenticationResult ask(
             Authenticator webhook, String token, String... audiences) {
-        return webhook.authenticate(
-                new Credentials(List.of(), Optional.of(token), List.of(audiences)));
+        return webhook.authenticate(bearing(token, audiences));
     }
 }

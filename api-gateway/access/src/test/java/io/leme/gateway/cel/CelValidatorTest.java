@@ -244,6 +244,36 @@ class CelValidatorTest {
     }
 
     @Test
+    void theItemsOfAnUnchangedListWithoutKeysAreCheckedByTransitionRulesOnly() {
+        CelValidator validator =
+                CelValidator.compile(
+                        yaml(
+                                """
+                                type: object
+                                properties:
+                                  sizes:
+                                    type: array
+                                    items:
+                                      type: integer
+                                      x-kubernetes-validations:
+                                      - {rule: self < 5, message: large}
+                                      - rule: oldSelf.hasValue() || self < 9
+                                        optionalOldSelf: true
+                                        message: huge
+                                """));
+
+        assertThat(
+                        texts(
+                                validator.check(
+                                        yaml("{sizes: [7, 9], a: 1}"),
+                                        yaml("{sizes: [7, 9]}"),
+                                        () -> 0)))
+                .containsExactly("sizes[1]: Invalid value: 9: huge");
+        assertThat(texts(validator.check(yaml("{sizes: [7, 1]}"), yaml("{sizes: [7]}"), () -> 0)))
+                .containsExactly("sizes[0]: Invalid value: 7: large");
+    }
+
+    @Test
     void elementsWithKeysAreComparedWithThemselves() {
         CelValidator rules =
                 CelValidator.compile(

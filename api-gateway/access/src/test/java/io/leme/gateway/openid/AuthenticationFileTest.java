@@ -16,7 +16,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,17 +58,12 @@ class AuthenticationFileTest {
             """;
 
     private static AuthenticationFile shared;
-    private static ProviderServer server;
+    @AutoClose private static ProviderServer server;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         server = new ProviderServer(folder);
         shared = open(FILE);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

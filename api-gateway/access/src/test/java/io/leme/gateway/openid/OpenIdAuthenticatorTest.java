@@ -1,5 +1,8 @@
 package io.leme.gateway.openid;
 
+import static io.leme.gateway.authn.SampleTokens.bearing;
+import static io.leme.gateway.authn.SampleTokens.encoded;
+import static io.leme.gateway.authn.SampleTokens.newKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,7 +11,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.gateway.authn.AuthenticationResult;
-import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.meta.User;
@@ -16,7 +18,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -265,7 +266,7 @@ class OpenIdAuthenticatorTest {
     }
 
     private AuthenticationResult verdict(String token) {
-        return authenticator.authenticate(new Credentials(List.of(), Optional.of(token)));
+        return authenticator.authenticate(bearing(token));
     }
 
     private static ObjectNode payload() {
@@ -290,22 +291,6 @@ class OpenIdAuthenticatorTest {
                     SigningAlgorithm.valueOf(algorithm)
                             .sign(keys.getPrivate(), text.getBytes(StandardCharsets.US_ASCII));
             return text + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
-        } catch (GeneralSecurityException broken) {
-            throw new AssertionError(broken);
-        }
-    }
-
-    private static String encoded(String text) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static KeyPair newKeys(String kind, int bits) {
-        try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(kind);
-            generator.initialize(bits);
-            return generator.generateKeyPair();
         } catch (GeneralSecurityException broken) {
             throw new AssertionError(broken);
         }

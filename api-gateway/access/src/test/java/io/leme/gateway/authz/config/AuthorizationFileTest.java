@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,16 +55,11 @@ class AuthorizationFileTest {
 
     private Instant now = Instant.EPOCH;
 
-    private static ProviderServer server;
+    @AutoClose private static ProviderServer server;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         server = new ProviderServer(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @ParameterizedTest
