@@ -8,10 +8,12 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.PermissionCheck;
 import io.leme.gateway.admission.RequesterPermissions;
 import io.leme.gateway.admission.node.NodeRestriction;
+import io.leme.gateway.admission.plugin.AdmissionRequests;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.HashSet;
@@ -184,21 +186,8 @@ class CertificateAccessTest extends EngineFixture {
     private AdmissionRequest write(
             User user, String plural, @Nullable ObjectNode before, ObjectNode after) {
         ResourceDefinition type = resource("certificates.k8s.io", plural).definition();
-        return new AdmissionRequest(
-                before == null
-                        ? AdmissionRequest.Operation.CREATE
-                        : AdmissionRequest.Operation.UPDATE,
-                type.resource(),
-                type.kind(),
-                type.namespaced() ? "default" : "",
-                "a",
-                "",
-                after,
-                before,
-                user,
-                false,
-                _ -> {},
-                () -> tree("{}"));
+        NamespacedName name = name(type.namespaced() ? "default" : "", "a");
+        return AdmissionRequests.of(user, type.resource(), type.kind().kind(), name, before, after);
     }
 
     private static void assertForbidden(String why, Runnable write) {

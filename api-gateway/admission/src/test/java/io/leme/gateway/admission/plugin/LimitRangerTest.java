@@ -1,16 +1,13 @@
 package io.leme.gateway.admission.plugin;
 
+import static io.leme.gateway.admission.plugin.AdmissionRequests.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.ObjectLookup;
-import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.NamespacedName;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LimitRangerTest {
@@ -20,22 +17,8 @@ class LimitRangerTest {
                     + "{'cpu':'%1$s'}}}],'containers':[{'resources':{'requests':{'cpu':'1'},"
                     + "'limits':{'cpu':'1'}}}]}}";
 
-    private final List<ObjectNode> ranges = new ArrayList<>();
-    private final LimitRanger plugin =
-            new LimitRanger(
-                    new ObjectLookup() {
-                        @Override
-                        public Optional<ObjectNode> find(
-                                GroupVersionResource resource, NamespacedName name) {
-                            return Optional.empty();
-                        }
-
-                        @Override
-                        public List<ObjectNode> all(
-                                GroupVersionResource resource, String namespace) {
-                            return ranges;
-                        }
-                    });
+    private final Map<String, ObjectNode> ranges = new LinkedHashMap<>();
+    private final LimitRanger plugin = new LimitRanger(new MapLookup(ranges));
 
     @Test
     void claimsHaveASizeWithinTheRange() {
@@ -91,7 +74,7 @@ class LimitRangerTest {
 
         assertThat(request.object().at("/spec/containers/0/resources"))
                 .isEqualTo(
-                        AdmissionRequests.tree(
+                        tree(
                                 "{'limits':{'cpu':'5','memory':'2Gi'},"
                                         + "'requests':{'cpu':'1','memory':'2Gi'}}"));
     }
@@ -105,11 +88,11 @@ class LimitRangerTest {
         plugin.mutate(request);
         plugin.validate(request);
 
-        assertThat(request.object()).isEqualTo(AdmissionRequests.tree(pod));
+        assertThat(request.object()).isEqualTo(tree(pod));
     }
 
     private void range(String item) {
-        ranges.add(AdmissionRequests.tree("{'spec':{'limits':[" + item + "]}}"));
+        ranges.put("limitranges/n/" + ranges.size(), tree("{'spec':{'limits':[" + item + "]}}"));
     }
 
     private void assertRefused(AdmissionRequest request, String why) {

@@ -1,15 +1,15 @@
 package io.leme.gateway.admission.plugin;
 
+import static io.leme.gateway.admission.plugin.AdmissionRequests.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.NamespaceLifecycle;
-import io.leme.machinery.meta.GroupVersionKind;
-import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.gateway.admission.ObjectLookup;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusCause;
@@ -31,28 +31,19 @@ class NamespaceLifecycleTest {
 
     @Test
     void theCacheIsNotBelievedForAWhileAfterADeletion() {
-        cache.put("n", AdmissionRequests.tree("{}"));
-        namespaces.put(
-                "n",
-                AdmissionRequests.tree(
-                        "{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
+        cache.put("n", tree("{}"));
+        namespaces.put("n", tree("{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
         AdmissionRequest creation = AdmissionRequests.create("pods", "{}");
         plugin.validate(creation);
 
         plugin.validate(
-                new AdmissionRequest(
-                        AdmissionRequest.Operation.DELETE,
-                        new GroupVersionResource("", "v1", "namespaces"),
-                        new GroupVersionKind("", "v1", "Namespace"),
-                        "",
-                        "n",
-                        "",
-                        null,
-                        cache.get("n"),
+                AdmissionRequests.of(
                         User.GATEWAY,
-                        false,
-                        _ -> {},
-                        JsonNodeFactory.instance::objectNode));
+                        ObjectLookup.NAMESPACES,
+                        "Namespace",
+                        new NamespacedName("", "n"),
+                        cache.get("n"),
+                        null));
 
         assertThatThrownBy(() -> plugin.validate(creation))
                 .hasMessageEndingWith("being terminated");
@@ -69,10 +60,7 @@ class NamespaceLifecycleTest {
 
     @Test
     void nothingIsCreatedInATerminatingNamespaceButWhatIsThereMayChangeAndGo() {
-        namespaces.put(
-                "n",
-                AdmissionRequests.tree(
-                        "{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
+        namespaces.put("n", tree("{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
 
         assertThatThrownBy(() -> plugin.validate(AdmissionRequests.create("pods", "{}")))
                 .isInstanceOfSatisfying(

@@ -1,59 +1,24 @@
 package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.admission.AdmissionPlugin;
-import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.kind.BuiltInKinds;
-import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
-import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.option.WriteOptions;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 
 /// The engine with admission plugins. Objects are written in the namespace `default`.
-abstract class PluginFixture extends EngineFixture {
-    final CatalogLookup lookup = new CatalogLookup(() -> catalog);
+abstract class PluginFixture extends AdmissionFixture {
     private final List<AdmissionPlugin> plugins = new ArrayList<>();
     private RequestContext context = RequestContext.GATEWAY;
-    private final ResourceCatalog guarded =
-            BuiltInKinds.catalog(
-                    new ResourceDependencies(
-                            new KindSchemas(schemas),
-                            new AdmissionChain(List.of(new Enabled())),
-                            InstantSource.fixed(NOW),
-                            new Random(7)),
-                    stores);
-
-    private final class Enabled implements AdmissionPlugin {
-        @Override
-        public void mutate(AdmissionRequest request) {
-            new AdmissionChain(plugins).mutate(request);
-        }
-
-        @Override
-        public void validate(AdmissionRequest request) {
-            new AdmissionChain(plugins).validate(request);
-        }
-
-        @Override
-        public List<WriteGuard> reserve(AdmissionRequest request) {
-            return new AdmissionChain(plugins).reserve(request);
-        }
-    }
 
     void enable(AdmissionPlugin plugin) {
         plugins.add(plugin);
+        use(plugins.toArray(AdmissionPlugin[]::new));
     }
 
     void actAs(User requester) {
@@ -64,7 +29,7 @@ abstract class PluginFixture extends EngineFixture {
     ObjectNode add(String plural, String name, String fields) {
         ObjectNode object = tree("{" + fields + "}");
         object.withObjectProperty("metadata").put("name", name);
-        Resource resource = guarded(plural);
+        Resource resource = find(plural);
         return resource.create(context, namespace(resource), object, WriteOptions.DEFAULT).tree();
     }
 
@@ -72,7 +37,7 @@ abstract class PluginFixture extends EngineFixture {
     /// @param fields of a merge patch
     ObjectNode change(String target, String fields) {
         List<String> parts = List.of((target + "/").split("/", -1));
-        Resource resource = guarded(parts.getFirst());
+        Resource resource = find(parts.getFirst());
         return resource.patch(
                         context,
                         name(namespace(resource), parts.get(1)),
@@ -81,13 +46,6 @@ abstract class PluginFixture extends EngineFixture {
                         WriteOptions.DEFAULT)
                 .object()
                 .tree();
-    }
-
-    Resource guarded(String plural) {
-        return guarded.all().stream()
-                .filter(each -> each.definition().resource().resource().equals(plural))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static String namespace(Resource resource) {

@@ -1,24 +1,18 @@
 package io.leme.gateway.admission.plugin;
 
+import static io.leme.gateway.admission.plugin.AdmissionRequests.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
-import io.leme.machinery.meta.GroupVersionKind;
-import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
-import java.io.IOException;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,22 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PodAdmissionTest {
     private final Map<String, ObjectNode> objects =
             new HashMap<>(Map.of("namespaces/n", tree("{}")));
-    private final ObjectLookup lookup =
-            new ObjectLookup() {
-                @Override
-                public Optional<ObjectNode> find(
-                        GroupVersionResource resource, NamespacedName name) {
-                    return Optional.ofNullable(objects.get(resource.resource() + "/" + name));
-                }
-
-                @Override
-                public List<ObjectNode> all(GroupVersionResource resource, String namespace) {
-                    return objects.entrySet().stream()
-                            .filter(each -> each.getKey().startsWith(resource.resource() + "/"))
-                            .map(Map.Entry::getValue)
-                            .toList();
-                }
-            };
+    private final ObjectLookup lookup = new MapLookup(objects);
 
     @Test
     void aPodGetsTheDefaultAccountAndItsPullSecrets() {
@@ -170,7 +149,7 @@ class PodAdmissionTest {
         ObjectNode before = pod("{'priority':7,'preemptionPolicy':'Never'}");
         ObjectNode after = pod("{}");
 
-        new PodPriority(lookup).mutate(request(AdmissionRequest.Operation.UPDATE, after, before));
+        new PodPriority(lookup).mutate(request(after, before));
 
         assertThat(after.path("spec")).isEqualTo(before.path("spec"));
     }
@@ -221,12 +200,7 @@ class PodAdmissionTest {
         String spec = "{'serviceAccountName':'a'," + use + "}";
         Consumer<String> create =
                 secret ->
-                        accounts(() -> {})
-                                .validate(
-                                        request(
-                                                AdmissionRequest.Operation.CREATE,
-                                                pod(spec.replace("?", secret)),
-                                                null));
+                        accounts(() -> {}).validate(request(pod(spec.replace("?", secret)), null));
         create.accept("other");
 
         account.withObject("/metadata/annotations")
@@ -259,8 +233,7 @@ class PodAdmissionTest {
 
     private String refusal(String spec) {
         try {
-            new LimitRanger(lookup)
-                    .validate(request(AdmissionRequest.Operation.CREATE, pod(spec), null));
+            new LimitRanger(lookup).validate(request(pod(spec), null));
             return "";
         } catch (ApiException refused) {
             return refused.status().message().replace("pods \"p\" is forbidden: ", "");
@@ -273,38 +246,18 @@ class PodAdmissionTest {
 
     private static ObjectNode admitted(AdmissionPlugin plugin, String spec) {
         ObjectNode pod = pod(spec);
-        plugin.mutate(request(AdmissionRequest.Operation.CREATE, pod, null));
+        plugin.mutate(request(pod, null));
         return pod;
     }
 
-    private static AdmissionRequest request(
-            AdmissionRequest.Operation operation, ObjectNode pod, @Nullable ObjectNode before) {
-        return new AdmissionRequest(
-                operation,
-                new GroupVersionResource("", "v1", "pods"),
-                new GroupVersionKind("", "v1", "Pod"),
-                "n",
-                "p",
-                "",
-                pod,
-                before,
-                User.GATEWAY,
-                false,
-                _ -> {},
-                JsonNodeFactory.instance::objectNode);
+    private static AdmissionRequest request(ObjectNode pod, @Nullable ObjectNode before) {
+        return AdmissionRequests.of(
+                User.GATEWAY, ObjectLookup.PODS, "Pod", new NamespacedName("n", "p"), before, pod);
     }
 
     private static ObjectNode pod(String spec) {
         ObjectNode pod = tree("{'metadata':{'name':'p','namespace':'n'}}");
         pod.set("spec", tree(spec));
         return pod;
-    }
-
-    private static ObjectNode tree(String json) {
-        try {
-            return (ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
     }
 }

@@ -1,23 +1,18 @@
 package io.leme.gateway.admission.plugin;
 
+import static io.leme.gateway.admission.plugin.AdmissionRequests.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
-import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.node.DefaultTolerationSeconds;
-import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
-import java.io.IOException;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -25,20 +20,8 @@ import org.junit.jupiter.api.Test;
 class PodDefaultsTest {
     private static final User ANNA = new User("anna", "7", List.of("developers"));
 
-    private final List<ObjectNode> classes = new ArrayList<>();
-    private final ObjectLookup lookup =
-            new ObjectLookup() {
-                @Override
-                public Optional<ObjectNode> find(
-                        GroupVersionResource resource, NamespacedName name) {
-                    return Optional.empty();
-                }
-
-                @Override
-                public List<ObjectNode> all(GroupVersionResource resource, String namespace) {
-                    return resource.resource().equals("storageclasses") ? classes : List.of();
-                }
-            };
+    private final Map<String, ObjectNode> classes = new LinkedHashMap<>();
+    private final ObjectLookup lookup = new MapLookup(classes);
 
     @Test
     void aClaimGetsTheYoungestDefaultClass() {
@@ -111,7 +94,7 @@ class PodDefaultsTest {
                 .put("creationTimestamp", created)
                 .putObject("annotations")
                 .put("storageclass.kubernetes.io/is-default-class", isDefault);
-        classes.add(storageClass);
+        classes.put("storageclasses/" + name, storageClass);
     }
 
     private static void mutate(
@@ -120,27 +103,8 @@ class PodDefaultsTest {
             String plural,
             ObjectNode object,
             @Nullable ObjectNode before) {
-        plugin.mutate(
-                new AdmissionRequest(
-                        before == null ? Operation.CREATE : Operation.UPDATE,
-                        new GroupVersionResource(group, "v1", plural),
-                        new GroupVersionKind(group, "v1", "Any"),
-                        "n",
-                        "o",
-                        "",
-                        object,
-                        before,
-                        ANNA,
-                        false,
-                        _ -> {},
-                        JsonNodeFactory.instance::objectNode));
-    }
-
-    private static ObjectNode tree(String json) {
-        try {
-            return (ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
+        var resource = new GroupVersionResource(group, "v1", plural);
+        var name = new NamespacedName("n", "o");
+        plugin.mutate(AdmissionRequests.of(ANNA, resource, "Any", name, before, object));
     }
 }

@@ -3,49 +3,26 @@ package io.leme.gateway.admission.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.admission.AdmissionChain;
-import io.leme.gateway.kind.BuiltInKinds;
-import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.CatalogLookup;
+import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
-import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.WriteOptions;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A running pod that gets more resources is measured like a new one.
-class PodResizeTest extends EngineFixture {
+class PodResizeTest extends AdmissionFixture {
     private static final String POD =
             "{'apiVersion':'v1','kind':'Pod','metadata':{'name':'p'},'spec':{'containers':"
                     + "[{'name':'c','image':'i','resources':{'requests':{'cpu':'%s'},"
                     + "'limits':{'cpu':'%1$s'}}}]}}";
 
-    private final CatalogLookup lookup = new CatalogLookup(() -> catalog);
-    private final ResourceCatalog guarded =
-            BuiltInKinds.catalog(
-                    new ResourceDependencies(
-                            new KindSchemas(schemas),
-                            new AdmissionChain(
-                                    List.of(
-                                            new LimitRanger(lookup),
-                                            new ResourceQuotaAdmission(
-                                                    lookup, lookup, _ -> {}, _ -> "/fence"))),
-                            InstantSource.fixed(NOW),
-                            new Random(7)),
-                    stores);
-    private final Resource pods =
-            guarded.find(new GroupVersionResource("", "v1", "pods")).orElseThrow();
-
     @BeforeEach
     void makePod() {
-        create(pods, POD.formatted("1"));
+        use(
+                new LimitRanger(lookup),
+                new ResourceQuotaAdmission(lookup, lookup, _ -> {}, _ -> "/fence"));
+        create(find("pods"), POD.formatted("1"));
     }
 
     @Test
@@ -83,11 +60,12 @@ class PodResizeTest extends EngineFixture {
     }
 
     private void resize(String cpu) {
-        pods.update(
-                RequestContext.GATEWAY,
-                name("default", "p"),
-                "resize",
-                tree(POD.formatted(cpu)),
-                WriteOptions.DEFAULT);
+        find("pods")
+                .update(
+                        RequestContext.GATEWAY,
+                        name("default", "p"),
+                        "resize",
+                        tree(POD.formatted(cpu)),
+                        WriteOptions.DEFAULT);
     }
 }

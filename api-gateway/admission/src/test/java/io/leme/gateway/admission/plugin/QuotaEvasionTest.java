@@ -3,12 +3,9 @@ package io.leme.gateway.admission.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
@@ -177,9 +174,8 @@ class QuotaEvasionTest extends PluginFixture {
     @Test
     void aDeletedPodCountsUntilItIsOverdue() {
         add("pods", "p", "'spec':{'nodeName':'lost'," + container("1") + "}");
-        guarded("pods")
-                .delete(RequestContext.GATEWAY, name("default", "p"), ApiDeleteOptions.DEFAULT);
-        ObjectNode pod = guarded("pods").get(name("default", "p"), "").tree();
+        find("pods").delete(RequestContext.GATEWAY, name("default", "p"), ApiDeleteOptions.DEFAULT);
+        ObjectNode pod = find("pods").get(name("default", "p"), "").tree();
 
         assertThat(counted("pods", "pods", pod, NOW.plusSeconds(59))).isEqualTo("1");
         assertThat(counted("pods", "pods", pod, NOW.plusSeconds(61))).isEqualTo("0");
@@ -224,21 +220,10 @@ class QuotaEvasionTest extends PluginFixture {
     @Test
     void aCustomKindNamedEventsCounts() {
         quota("count/events.a.example", "");
-        var events = new GroupVersion("a.example", "v1");
+        var events = new GroupVersionResource("a.example", "v1", "events");
         var request =
-                new AdmissionRequest(
-                        AdmissionRequest.Operation.CREATE,
-                        new GroupVersionResource("a.example", "v1", "events"),
-                        events.kind("Event"),
-                        "default",
-                        "e",
-                        "",
-                        tree("{}"),
-                        null,
-                        User.GATEWAY,
-                        false,
-                        _ -> {},
-                        JsonNodeFactory.instance::objectNode);
+                AdmissionRequests.of(
+                        User.GATEWAY, events, "Event", name("default", "e"), null, tree("{}"));
         var plugin = new ResourceQuotaAdmission(lookup, lookup, _ -> {}, _ -> "/fence");
 
         plugin.reserve(request);

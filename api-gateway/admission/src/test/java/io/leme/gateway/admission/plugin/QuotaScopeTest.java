@@ -1,5 +1,6 @@
 package io.leme.gateway.admission.plugin;
 
+import static io.leme.gateway.admission.plugin.AdmissionRequests.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.meta.GroupResource;
@@ -100,18 +101,12 @@ class QuotaScopeTest {
                         + "{'currentVolumeAttributesClassName':'current','modifyVolumeStatus':"
                         + "{'targetVolumeAttributesClassName':'target'}}}";
 
-        assertThat(
-                        QuotaScope.matches(
-                                AdmissionRequests.tree(quota),
-                                ResourceUsage.CLAIMS,
-                                AdmissionRequests.tree(claim)))
+        assertThat(QuotaScope.matches(tree(quota), ResourceUsage.CLAIMS, tree(claim)))
                 .isEqualTo(matches);
     }
 
     private static boolean matches(String quota, String plural, String spec) {
         return QuotaScope.matches(
-                AdmissionRequests.tree(quota),
-                new GroupResource("", plural),
-                AdmissionRequests.tree("{'spec':" + spec + "}"));
+                tree(quota), new GroupResource("", plural), tree("{'spec':" + spec + "}"));
     }
 }

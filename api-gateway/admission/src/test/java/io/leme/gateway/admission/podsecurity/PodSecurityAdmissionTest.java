@@ -3,32 +3,25 @@ package io.leme.gateway.admission.podsecurity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.admission.ClientRequests;
-import io.leme.gateway.kind.BuiltInKinds;
-import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.telemetry.AdmissionMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Requests to namespaces with Pod Security labels. The messages are those of kube-apiserver 1.36.8
 /// for the same requests.
-class PodSecurityAdmissionTest extends EngineFixture {
+class PodSecurityAdmissionTest extends AdmissionFixture {
     private static final String PLAIN = "{'containers':[{'name':'a','image':'i'}]}";
     private static final String ON_HOST =
             "{'containers':[{'name':'a','image':'i'}],'hostNetwork':true}";
@@ -51,29 +44,17 @@ class PodSecurityAdmissionTest extends EngineFixture {
 
     private boolean lookupsFail;
     private final AtomicLong nanoTime = new AtomicLong();
-    private final List<String> warnings = new ArrayList<>();
-    private final RequestContext anna =
-            new RequestContext(new User("anna", "7", List.of("devs")), warnings::add);
-    private final ResourceCatalog guarded =
-            BuiltInKinds.catalog(
-                    new ResourceDependencies(
-                            new KindSchemas(schemas),
-                            new AdmissionChain(
-                                    List.of(
-                                            new ClientRequests(
-                                                    new PodSecurityAdmission(
-                                                            new CatalogLookup(this::readable),
-                                                            PodSecurityConfiguration.NONE,
-                                                            KubernetesRelease.NEWEST,
-                                                            new AdmissionMetrics(
-                                                                    new RequestMetrics(() -> 0)),
-                                                            nanoTime::get)))),
-                            InstantSource.fixed(NOW),
-                            new Random(7)),
-                    stores);
 
     @BeforeEach
-    void createNamespace() {
+    void start() {
+        var plugin =
+                new PodSecurityAdmission(
+                        new CatalogLookup(this::readable),
+                        PodSecurityConfiguration.NONE,
+                        KubernetesRelease.NEWEST,
+                        new AdmissionMetrics(new RequestMetrics(() -> 0)),
+                        nanoTime::get);
+        use(new ClientRequests(plugin));
         send("namespaces", "", "{'metadata':{'name':'n'}}");
     }
 
@@ -148,7 +129,7 @@ class PodSecurityAdmissionTest extends EngineFixture {
     void theGatewayItselfIsNeverRefused() {
         label("'enforce':'restricted'");
 
-        var pods = guarded.find(resource("", "pods").definition().resource()).orElseThrow();
+        var pods = find("pods");
         pods.create(
                 RequestContext.GATEWAY,
                 "n",
@@ -215,7 +196,7 @@ class PodSecurityAdmissionTest extends EngineFixture {
                         + policy
                         + "}";
 
-        find(group, plural)
+        find(plural)
                 .create(
                         anna,
                         "n",
@@ -397,11 +378,11 @@ class PodSecurityAdmissionTest extends EngineFixture {
     }
 
     private void send(String plural, String namespace, String json) {
-        find("", plural).create(anna, namespace, tree(json), WriteOptions.DEFAULT);
+        find(plural).create(anna, namespace, tree(json), WriteOptions.DEFAULT);
     }
 
     private void patch(String plural, String name, String subresource, String json) {
-        Resource resource = find("", plural);
+        Resource resource = find(plural);
         resource.patch(
                 anna,
                 new NamespacedName(resource.definition().namespaced() ? "n" : "", name),
@@ -412,9 +393,5 @@ class PodSecurityAdmissionTest extends EngineFixture {
                                 json.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
                                 resource.definition().kind()),
                 WriteOptions.DEFAULT);
-    }
-
-    private Resource find(String group, String plural) {
-        return guarded.find(resource(group, plural).definition().resource()).orElseThrow();
     }
 }

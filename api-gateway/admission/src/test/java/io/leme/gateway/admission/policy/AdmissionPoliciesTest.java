@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
-import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.admission.ExpressionBudget;
-import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.admission.PolicyExpressionCheck;
 import io.leme.gateway.cel.RequestExpressions;
 import io.leme.machinery.codec.ApiObject;
@@ -19,16 +17,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Admission policies that are evaluated for requests to the resource engine.
-class AdmissionPoliciesTest extends AdmissionFixture {
+class AdmissionPoliciesTest extends PolicyFixture {
     private static final String CONFIG_MAPS =
             "'matchConstraints':{'resourceRules':[{'apiGroups':[''],'apiVersions':['v1'],"
                     + "'operations':['CREATE','UPDATE'],'resources':['configmaps']}]}";
 
     private final RequestExpressions language = new RequestExpressions(() -> 0);
-    private final PolicyContext context =
-            new PolicyContext(lookup, types, language, new OnlyPods());
-    private final ValidatingPolicies validating = new ValidatingPolicies(context);
-    private final MutatingPolicies mutating = new MutatingPolicies(context);
 
     @BeforeEach
     void start() {
@@ -37,7 +31,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
 
     @Test
     void aViolationIsDeniedInTheWordsOfKubernetes() {
-        validate("'validations':[{'expression':'object.data.size() <= 1'}]", "'Deny'");
+        validateConfigMaps("'validations':[{'expression':'object.data.size() <= 1'}]", "'Deny'");
 
         create("configmaps", "{'metadata':{'name':'one'},'data':{'a':'1'}}");
         assertRefused(
@@ -75,7 +69,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
             })
     void expressionsSeeTheRequest(String validation, int code, String message) {
         create("configmaps", "{'metadata':{'name':'limits'},'data':{'limit':'3'}}");
-        validate(
+        validateConfigMaps(
                 "'paramKind':{'apiVersion':'v1','kind':'ConfigMap'},"
                         + "'variables':[{'name':'size','expression':'object.data.size()'}],"
                         + "'validations':["
@@ -93,7 +87,8 @@ class AdmissionPoliciesTest extends AdmissionFixture {
 
     @Test
     void aBindingCanWarnOnly() {
-        validate("'validations':[{'expression':'false','message':'old'}]", "'Warn','Audit'");
+        validateConfigMaps(
+                "'validations':[{'expression':'false','message':'old'}]", "'Warn','Audit'");
 
         create("configmaps", "{'metadata':{'name':'a'}}");
 
@@ -106,11 +101,11 @@ class AdmissionPoliciesTest extends AdmissionFixture {
     @Test
     void aPolicyThatFailsOpenLetsRequestsPass() {
         String spec = "'validations':[{'expression':'object.data.k == object.data.j'}]";
-        validate("'failurePolicy':'Fail'," + spec, "'Deny'");
+        validateConfigMaps("'failurePolicy':'Fail'," + spec, "'Deny'");
         assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
                 .hasMessageContaining("no such key: data");
 
-        validate("'failurePolicy':'Ignore'," + spec, "'Deny'");
+        validateConfigMaps("'failurePolicy':'Ignore'," + spec, "'Deny'");
 
         create("configmaps", "{'metadata':{'name':'a'}}");
         assertThatThrownBy(() ->
@@ -121,7 +116,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
 
     @Test
     void missingParametersAreDeniedWhereTheBindingSaysSo() {
-        validate(
+        validateConfigMaps(
                 "'paramKind':{'apiVersion':'v1','kind':'ConfigMap'},"
                         + "'validations':[{'expression':'false'}]",
                 "'Deny'");
@@ -136,7 +131,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
 
     @Test
     void aConfigurationIsMergedAsByServerSideApply() {
-        mutate(
+        bindMutation(
                 "{'apiGroups':[''],'apiVersions':['v1'],'operations':['CREATE'],"
                         + "'resources':['pods']}",
                 "{'patchType':'ApplyConfiguration','applyConfiguration':{'expression':'"
@@ -159,7 +154,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
 
     @Test
     void aPatchOfAPolicyIsAJsonPatch() {
-        mutate(
+        bindMutation(
                 "{'apiGroups':[''],'apiVersions':['v1'],'operations':['*'],"
                         + "'resources':['configmaps']}",
                 "{'patchType':'JSONPatch','jsonPatch':{'expression':'"
@@ -180,7 +175,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
         String rule =
                 "[{'apiGroups':['*'],'apiVersions':['*'],'operations':['*'],'resources':['*'],"
                         + "'resourceNames':['?']}]";
-        validate(
+        validateConfigMaps(
                 "'matchConstraints':{'resourceRules':"
                         + rule.replace("?", included)
                         + ",'excludeResourceRules':"
@@ -264,7 +259,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
     }
 
     /// Adds the policy `p` with the binding `b`, whose parameters are in the ConfigMap `limits`.
-    private void validate(String spec, String actions) {
+    private void validateConfigMaps(String spec, String actions) {
         validating.policies().put("p", tree("{'spec':{" + CONFIG_MAPS + "," + spec + "}}"));
         validating
                 .bindings()
@@ -277,7 +272,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
                                         + "'parameterNotFoundAction':'Deny'}}}"));
     }
 
-    private void mutate(String rule, String mutation) {
+    private void bindMutation(String rule, String mutation) {
         mutating.policies()
                 .put(
                         "m",

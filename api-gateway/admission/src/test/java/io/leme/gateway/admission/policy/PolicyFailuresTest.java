@@ -2,11 +2,10 @@ package io.leme.gateway.admission.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ExpressionBudget;
 import io.leme.gateway.admission.match.RequestRule;
+import io.leme.gateway.admission.plugin.AdmissionRequests;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.WriteOptions;
@@ -188,19 +187,13 @@ class PolicyFailuresTest extends PolicyFixture {
     void aCustomResourceThatIsNamedNamespacesIsNamespaced() {
         var resource = new GroupVersionResource("a.b", "v1", "namespaces");
         var request =
-                new AdmissionRequest(
-                        AdmissionRequest.Operation.CREATE,
-                        resource,
-                        resource.groupVersion().kind("Namespace"),
-                        "default",
-                        "a",
-                        "",
-                        tree("{}"),
-                        null,
+                AdmissionRequests.of(
                         anna.requester(),
-                        false,
-                        _ -> {},
-                        JsonNodeFactory.instance::objectNode);
+                        resource,
+                        "Namespace",
+                        name("default", "a"),
+                        null,
+                        tree("{}"));
         List<String> any = List.of("*");
 
         assertThat(

@@ -63,7 +63,7 @@ abstract class PolicyFixture extends AdmissionFixture {
         return "JSONPatch{op: `add`, path: `%s`, value: %s}".formatted(path, value);
     }
 
-    private static String match(String resource) {
+    static String match(String resource) {
         return "'matchConstraints':{'resourceRules':[{'apiGroups':['*'],'apiVersions':['*'],"
                 + "'operations':['*'],'resources':['%s']}]}".formatted(resource);
     }

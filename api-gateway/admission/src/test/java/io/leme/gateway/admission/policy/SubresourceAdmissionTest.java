@@ -3,9 +3,6 @@ package io.leme.gateway.admission.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionFixture;
-import io.leme.gateway.admission.OnlyPods;
-import io.leme.gateway.cel.RequestExpressions;
 import io.leme.gateway.registry.computed.PodBindings;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.WriteOptions;
@@ -16,17 +13,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Admission sees a subresource in the kind that the client has written.
-class SubresourceAdmissionTest extends AdmissionFixture {
+class SubresourceAdmissionTest extends PolicyFixture {
     private static final String POD = "'spec':{'containers':[{'name':'c','image':'i'}]}";
-
-    private final PolicyContext context =
-            new PolicyContext(lookup, types, new RequestExpressions(() -> 0), new OnlyPods());
-    private final ValidatingPolicies validating = new ValidatingPolicies(context);
-    private final MutatingPolicies mutating = new MutatingPolicies(context);
 
     @BeforeEach
     void start() {
-        use(mutating, validating);
         validating
                 .bindings()
                 .put("b", tree("{'spec':{'policyName':'p','validationActions':['Warn']}}"));
@@ -99,9 +90,6 @@ class SubresourceAdmissionTest extends AdmissionFixture {
     }
 
     private static ObjectNode policy(String resource, String rules) {
-        return tree(
-                "{'spec':{'matchConstraints':{'resourceRules':[{'apiGroups':['*'],"
-                        + "'apiVersions':['*'],'operations':['*'],"
-                        + "'resources':['%s']}]},%s}}".formatted(resource, rules));
+        return tree("{'spec':{%s,%s}}".formatted(match(resource), rules));
     }
 }

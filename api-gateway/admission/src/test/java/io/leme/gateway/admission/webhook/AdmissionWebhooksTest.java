@@ -4,65 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionFixture;
-import io.leme.gateway.admission.OnlyPods;
-import io.leme.gateway.admission.plugin.LimitRanger;
-import io.leme.gateway.cel.RequestExpressions;
-import io.leme.gateway.telemetry.AdmissionMetrics;
-import io.leme.gateway.telemetry.RequestMetrics;
-import io.leme.gateway.webhook.NoServices;
-import io.leme.gateway.webhook.WebhookConnections;
 import io.leme.machinery.codec.ApiObject;
-import java.io.IOException;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Webhooks that are called for requests to the resource engine.
-class AdmissionWebhooksTest extends AdmissionFixture {
+class AdmissionWebhooksTest extends WebhookFixture {
     private static final String CONFIG_MAPS =
             "'rules':[{'apiGroups':[''],'apiVersions':['v1'],'operations':['*'],"
                     + "'resources':['configmaps']}]";
     private static final String LABELLED =
             "[{'op':'add','path':'/metadata/labels','value':{'hooked':'yes'}}]";
 
-    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
-    private final WebhookContext context =
-            new WebhookContext(
-                    lookup,
-                    types,
-                    new RequestExpressions(() -> 0),
-                    new OnlyPods(),
-                    new WebhookConnections(new NoServices()),
-                    new AdmissionMetrics(metrics),
-                    new Random(7));
-    private final MutatingWebhooks mutating = new MutatingWebhooks(context);
-    private final ValidatingWebhooks validating = new ValidatingWebhooks(context);
-    private ReviewServer server;
-
-    @BeforeEach
-    void start() throws IOException {
-        server = new ReviewServer();
-        use(new LimitRanger(lookup), mutating, validating);
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
-    }
-
     @Test
     void aWebhookChangesAnObject() {
         server.serve("/", (_, response) -> ReviewServer.patch(response, LABELLED));
-        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        mutateWith(webhook("/", CONFIG_MAPS));
 
         ApiObject made = create("configmaps", "{'metadata':{'name':'a'},'data':{'k':'v'}}");
 
@@ -77,7 +40,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     void aWebhookChangesAnObjectThatIsStoredWithUnpaddedBase64() {
         ApiObject old = create("configmaps", "{'metadata':{'name':'a'},'binaryData':{'b':'YQ'}}");
         server.serve("/", (_, response) -> ReviewServer.patch(response, LABELLED));
-        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        mutateWith(webhook("/", CONFIG_MAPS));
 
         var written = find("configmaps").update(anna, old.name(), "", old.copy(), DRY_RUN);
 
@@ -87,7 +50,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     @Test
     void aWebhookGetsWhatKubernetesSends() {
         server.serve("/", (_, response) -> response.put("allowed", true));
-        validating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        validateWith(webhook("/", CONFIG_MAPS));
 
         create("configmaps", "{'metadata':{'name':'a'}}");
         delete("configmaps", "a");
@@ -132,7 +95,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     void aWebhookRefusesARequest(String status, int code, String message) {
         server.serve(
                 "/", (_, response) -> response.put("allowed", false).set("status", tree(status)));
-        validating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        validateWith(webhook("/", CONFIG_MAPS));
 
         assertRefused(code, message, () -> create("configmaps", "{'metadata':{'name':'a'}}"));
     }
@@ -149,9 +112,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                         response.put("allowed", false).putObject("status").put("message", path);
                     });
         }
-        validating
-                .configurations()
-                .put("c", webhooks(webhook("/a", CONFIG_MAPS), webhook("/b", CONFIG_MAPS)));
+        validateWith(webhook("/a", CONFIG_MAPS), webhook("/b", CONFIG_MAPS));
 
         assertRefused(
                 400,
@@ -168,7 +129,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         server.serve("/", (_, _) -> never.await());
         String webhook =
                 webhook("/", CONFIG_MAPS + ",'timeoutSeconds':1,'failurePolicy':'" + policy + "'");
-        mutating.configurations().put("c", webhooks(webhook));
+        mutateWith(webhook);
 
         Runnable create = () -> create("configmaps", "{'metadata':{'name':'a'}}");
         if (passes) {
@@ -207,7 +168,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
             })
     void selectorsAndConditionsDecideWhetherAWebhookIsAsked(String selection, int asked) {
         server.serve("/", (_, response) -> response.put("allowed", true));
-        validating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS + "," + selection)));
+        validateWith(webhook("/", CONFIG_MAPS + "," + selection));
 
         create("configmaps", "{'metadata':{'name':'a','labels':{'team':'x'}},'data':{'k':'v'}}");
 
@@ -216,16 +177,12 @@ class AdmissionWebhooksTest extends AdmissionFixture {
 
     @Test
     void aConditionThatFailsRefusesTheRequest() {
-        validating
-                .configurations()
-                .put(
-                        "c",
-                        webhooks(
-                                webhook(
-                                        "/",
-                                        CONFIG_MAPS
-                                                + ",'matchConditions':[{'name':'m',"
-                                                + "'expression':'object.none == 1'}]")));
+        validateWith(
+                webhook(
+                        "/",
+                        CONFIG_MAPS
+                                + ",'matchConditions':[{'name':'m',"
+                                + "'expression':'object.none == 1'}]"));
 
         assertRefused(
                 403,
@@ -258,12 +215,9 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         String pods =
                 "'rules':[{'apiGroups':[''],'apiVersions':['v1'],'operations':['CREATE'],"
                         + "'resources':['pods']}]";
-        mutating.configurations()
-                .put(
-                        "c",
-                        webhooks(
-                                webhook("/first", pods + ",'reinvocationPolicy':'IfNeeded'"),
-                                webhook("/sidecar", pods)));
+        mutateWith(
+                webhook("/first", pods + ",'reinvocationPolicy':'IfNeeded'"),
+                webhook("/sidecar", pods));
         create(
                 "limitranges",
                 "{'metadata':{'name':'l'},'spec':{'limits':[{'type':'Container',"
@@ -285,13 +239,11 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     @Test
     void aDryRunAsksOnlyWebhooksWithoutSideEffects() {
         server.serve("/", (_, response) -> response.put("allowed", true));
-        validating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        validateWith(webhook("/", CONFIG_MAPS));
         create("configmaps", "{'metadata':{'name':'a'}}", DRY_RUN);
         assertThat(server.requests().getFirst().get("dryRun").asBoolean()).isTrue();
 
-        validating
-                .configurations()
-                .put("c", webhooks(webhook("/", CONFIG_MAPS).replace("'None'", "'Some'")));
+        validateWith(webhook("/", CONFIG_MAPS).replace("'None'", "'Some'"));
         assertRefused(
                 400,
                 "admission webhook \"/.example.com\" does not support dry run",
@@ -304,7 +256,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         String rule =
                 "'rules':[{'apiGroups':['autoscaling'],'apiVersions':['v1'],'operations':['*'],"
                         + "'resources':['horizontalpodautoscalers']}]";
-        validating.configurations().put("c", webhooks(webhook("/", rule)));
+        validateWith(webhook("/", rule));
         create(
                 "horizontalpodautoscalers",
                 "{'metadata':{'name':'h'},'spec':{'maxReplicas':3,"
@@ -353,7 +305,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
             })
     void aPatchThatDoesNotFitRefusesTheRequest(String patch, String why) {
         server.serve("/", (_, response) -> ReviewServer.patch(response, patch));
-        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        mutateWith(webhook("/", CONFIG_MAPS));
 
         assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
                 .hasMessageStartingWith("Internal error occurred: " + why);
@@ -364,8 +316,8 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         server.serve(
                 "/",
                 (_, response) -> response.put("allowed", true).putArray("warnings").add("old"));
-        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
-        validating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        mutateWith(webhook("/", CONFIG_MAPS));
+        validateWith(webhook("/", CONFIG_MAPS));
 
         create("configmaps", "{'metadata':{'name':'a'}}");
 
@@ -376,7 +328,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     void aWebhookCannotMoveAnObject() {
         String move = "[{'op':'add','path':'/metadata/namespace','value':'kube-system'}]";
         server.serve("/", (_, response) -> ReviewServer.patch(response, move));
-        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        mutateWith(webhook("/", CONFIG_MAPS));
 
         assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
                 .hasMessageStartingWith("the namespace of the provided object does not match");
@@ -401,10 +353,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     void theFailurePolicyDecidesOnlyAboutAnswersThatCannotBeRead(
             String policy, String answer, @Nullable String why) {
         server.serve("/", (_, response) -> response.setAll(tree(answer)));
-        mutating.configurations()
-                .put(
-                        "c",
-                        webhooks(webhook("/", CONFIG_MAPS + ",'failurePolicy':'" + policy + "'")));
+        mutateWith(webhook("/", CONFIG_MAPS + ",'failurePolicy':'" + policy + "'"));
         Runnable create = () -> create("configmaps", "{'metadata':{'name':'a'}}");
 
         if (why == null) {
@@ -419,7 +368,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     void aPatchWithoutOperationsDoesNotChangeADeletion() {
         create("configmaps", "{'metadata':{'name':'a'}}");
         server.serve("/", (_, response) -> ReviewServer.patch(response, "[]"));
-        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+        mutateWith(webhook("/", CONFIG_MAPS));
 
         delete("configmaps", "a");
 
@@ -432,7 +381,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         server.serve("/", (_, response) -> response.put("allowed", true).remove("uid"));
         String webhook =
                 webhook("/", CONFIG_MAPS).replaceFirst("\\['v1']", "['v9','v1beta1','v1']");
-        validating.configurations().put("c", webhooks(webhook));
+        validateWith(webhook);
 
         create("configmaps", "{'metadata':{'name':'a'}}");
 
@@ -446,9 +395,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                     path,
                     (_, response) -> response.put("allowed", false).putArray("warnings").add(path));
         }
-        validating
-                .configurations()
-                .put("c", webhooks(webhook("/a", CONFIG_MAPS), webhook("/b", CONFIG_MAPS)));
+        validateWith(webhook("/a", CONFIG_MAPS), webhook("/b", CONFIG_MAPS));
 
         assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
                 .hasMessageContaining("denied");
@@ -459,10 +406,18 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     @Test
     void doubledSlashesOfAnAddressAreOne() {
         server.serve("/deny", (_, response) -> response.put("allowed", false));
-        validating.configurations().put("c", webhooks(webhook("//deny", CONFIG_MAPS)));
+        validateWith(webhook("//deny", CONFIG_MAPS));
 
         assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
                 .hasMessageContaining("denied the request");
+    }
+
+    private void mutateWith(String... webhooks) {
+        mutating.configurations().put("c", webhooks(webhooks));
+    }
+
+    private void validateWith(String... webhooks) {
+        validating.configurations().put("c", webhooks(webhooks));
     }
 
     private String webhook(String path, String more) {

@@ -4,65 +4,39 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionFixture;
-import io.leme.gateway.admission.OnlyPods;
-import io.leme.gateway.cel.RequestExpressions;
-import io.leme.gateway.telemetry.AdmissionMetrics;
-import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.Samples;
-import io.leme.gateway.webhook.NoServices;
-import io.leme.gateway.webhook.WebhookConnections;
 import io.leme.machinery.audit.AuditAnnotations;
 import io.leme.machinery.audit.AuditLevel;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The audit annotations and the metrics of webhooks. They are those of kube-apiserver 1.37.
-class WebhookReportsTest extends AdmissionFixture {
+class WebhookReportsTest extends WebhookFixture {
     private static final String METRIC = "apiserver_admission_webhook_";
     private static final String MUTATION = "mutation.webhook.admission.k8s.io/round_";
 
     private static final String REFUSAL = "{'status':{'code':409},'auditAnnotations':{'why':'no'}}";
 
-    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
-    private final WebhookContext context =
-            new WebhookContext(
-                    lookup,
-                    types,
-                    new RequestExpressions(() -> 0),
-                    new OnlyPods(),
-                    new WebhookConnections(new NoServices()),
-                    new AdmissionMetrics(metrics),
-                    new Random(7));
-
     @Test
-    void eachCallIsAnnotatedAndCounted() throws IOException {
-        var mutating = new MutatingWebhooks(context);
-        var validating = new ValidatingWebhooks(context);
-        use(mutating, validating);
+    void eachCallIsAnnotatedAndCounted() {
         var withPatches = new AuditAnnotations(AuditLevel.REQUEST);
         var plain = new AuditAnnotations(AuditLevel.METADATA);
-        try (var server = new ReviewServer()) {
-            server.serve("/first", (_, response) -> response.put("allowed", true));
-            server.serve(
-                    "/patch",
-                    (_, response) ->
-                            ReviewServer.patch(
-                                    response, "[{'path':'/data', 'op':'add','value':{'k':'<'}}]"));
-            server.serve("/deny", (_, response) -> response.setAll(tree(REFUSAL)));
-            mutating.configurations().put("m", webhooks(server, "first", "patch"));
-            validating.configurations().put("v", webhooks(server, "first", "deny"));
-            for (AuditAnnotations audit : List.of(withPatches, plain)) {
-                assertThatThrownBy(() ->
-                                audit.around(
-                                        () -> create("configmaps", "{'metadata':{'name':'a'}}")))
-                        .hasMessageContaining("\"deny\" denied");
-            }
+        server.serve("/first", (_, response) -> response.put("allowed", true));
+        server.serve(
+                "/patch",
+                (_, response) ->
+                        ReviewServer.patch(
+                                response, "[{'path':'/data', 'op':'add','value':{'k':'<'}}]"));
+        server.serve("/deny", (_, response) -> response.setAll(tree(REFUSAL)));
+        mutating.configurations().put("m", webhooks("first", "patch"));
+        validating.configurations().put("v", webhooks("first", "deny"));
+        for (AuditAnnotations audit : List.of(withPatches, plain)) {
+            assertThatThrownBy(() ->
+                            audit.around(() -> create("configmaps", "{'metadata':{'name':'a'}}")))
+                    .hasMessageContaining("\"deny\" denied");
         }
 
         String call = "{\"configuration\":\"m\",\"webhook\":\"";
@@ -107,7 +81,7 @@ class WebhookReportsTest extends AdmissionFixture {
                 .isEqualTo(2);
     }
 
-    private static ObjectNode webhooks(ReviewServer server, String... names) {
+    private ObjectNode webhooks(String... names) {
         return tree(
                 Stream.of(names)
                         .map(name ->
