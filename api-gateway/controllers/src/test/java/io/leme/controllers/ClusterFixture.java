@@ -46,8 +46,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -129,7 +131,16 @@ public abstract class ClusterFixture {
 
     /// Starts a component. Closing its context and running it again is a restart.
     protected ControllerContext run(Consumer<ControllerContext> component) {
-        var context = new ControllerContext(shared, "kube-controller-manager");
+        return run(GATEWAY, component);
+    }
+
+    /// Starts a component in a gateway with other features, aggregated servers or device selectors.
+    protected ControllerContext run(
+            GatewayFacilities gateway, Consumer<ControllerContext> component) {
+        var parts =
+                new ControllerContext.Shared(
+                        this::open, informers, clock, shared.random(), gateway);
+        var context = new ControllerContext(parts, "kube-controller-manager");
         components.add(context);
         component.accept(context);
         try {
@@ -151,6 +162,22 @@ public abstract class ClusterFixture {
     /// Shows each request of a component to `check` before it is sent; an exception is its answer.
     protected void intercept(Consumer<ApiRequest> check) {
         interceptor = check;
+    }
+
+    /// Answers some requests of components with 503, until the next call of [#intercept].
+    protected void failRequests(String message, Predicate<ApiRequest> selected) {
+        intercept(request -> {
+            if (selected.test(request)) {
+                throw ApiErrors.serviceUnavailable(message);
+            }
+        });
+    }
+
+    /// Collects the requests of components, until the next call of [#intercept].
+    protected List<ApiRequest> recordRequests() {
+        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
+        intercept(requests::add);
+        return requests;
     }
 
     /// Waits until the components have nothing left to do at the present time.
@@ -259,6 +286,10 @@ public abstract class ClusterFixture {
         return list(kind).stream().map(KubeObject::name).toList();
     }
 
+    protected List<String> names(ApiKind kind, Predicate<KubeObject> selected) {
+        return list(kind).stream().filter(selected).map(KubeObject::name).toList();
+    }
+
     /// The events about objects of this name, as `REASON: MESSAGE`, in the order of their writes.
     protected List<String> events(String name) {
         return list(ApiKind.EVENT).stream()
@@ -280,6 +311,25 @@ public abstract class ClusterFixture {
                 """
                         .formatted(
                                 ready ? "True" : "False", KubernetesTime.seconds(clock.instant())));
+    }
+
+    /// Makes all pods ready, also those that are created meanwhile.
+    protected void makeAllReady() {
+        for (int i = 0; i < 20; i++) {
+            Optional<KubeObject> next =
+                    list(ApiKind.POD).stream().filter(pod -> !pod.asPod().isReady()).findFirst();
+            if (next.isEmpty()) {
+                return;
+            }
+            setReady(next.get().name(), true);
+        }
+        throw new AssertionError("pods keep being created");
+    }
+
+    /// Plays the kubelet that ends a pod.
+    protected void removePod(String name) {
+        admin.deleteNow(get(ApiKind.POD, name));
+        settle();
     }
 
     /// Plays the scheduler.

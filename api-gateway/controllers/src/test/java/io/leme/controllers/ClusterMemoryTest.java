@@ -26,12 +26,7 @@ class ClusterMemoryTest extends ClusterFixture {
                 """);
 
         assertThat(list(ApiKind.POD)).hasSizeBetween(1, 500);
-        assertThat(
-                        get(ApiKind.REPLICA_SET, "web")
-                                .condition("ReplicaFailure")
-                                .json()
-                                .path("message")
-                                .asText())
+        assertThat(get(ApiKind.REPLICA_SET, "web").condition("ReplicaFailure").message())
                 .startsWith("the server has no memory for more pods");
 
         patch(ApiKind.REPLICA_SET, "web", "spec: {replicas: 0}");

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -331,8 +330,7 @@ class AutoscalerControllerTest extends ClusterFixture {
     }
 
     private void assertNoWritesInAMinute() {
-        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
-        intercept(requests::add);
+        List<ApiRequest> requests = recordRequests();
         advanceSeconds(60);
         assertThat(requests).isNotEmpty().noneMatch(request -> request.kind().equals(AUTOSCALER));
     }

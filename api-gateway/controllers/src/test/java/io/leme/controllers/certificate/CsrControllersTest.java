@@ -166,8 +166,7 @@ class CsrControllersTest extends ClusterFixture {
         answer("Approved");
 
         assertThat(status().has("certificate")).isFalse();
-        assertThat(Condition.find(status(), "Failed").json().path("message").asText())
-                .startsWith(problem);
+        assertThat(Condition.find(status(), "Failed").message()).startsWith(problem);
     }
 
     @Test

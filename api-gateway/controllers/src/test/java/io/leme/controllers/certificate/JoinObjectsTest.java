@@ -10,10 +10,8 @@ import io.leme.controllers.config.WorkerSettings;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.nio.file.Files;
@@ -82,11 +80,7 @@ class JoinObjectsTest extends ClusterFixture {
 
     @Test
     void anInterruptedInstallationIsCompletedAndAWithdrawnRightStaysAway() {
-        intercept(request -> {
-            if (request.kind().equals(BINDING)) {
-                throw ApiErrors.serviceUnavailable("killed");
-            }
-        });
+        failRequests("killed", request -> request.kind().equals(BINDING));
         start().close();
         intercept(_ -> {});
         start().close();
@@ -126,11 +120,7 @@ class JoinObjectsTest extends ClusterFixture {
 
     @Test
     void anInterruptedInstallationOfAddOnsIsCompletedAndTheTokenExpires() {
-        intercept(request -> {
-            if (request.kind().equals(ApiKind.DEPLOYMENT)) {
-                throw ApiErrors.serviceUnavailable("killed");
-            }
-        });
+        failRequests("killed", request -> request.kind().equals(ApiKind.DEPLOYMENT));
         lead("192.0.2.1", Optional.empty()).close();
         assertThat(names(ApiKind.SERVICE)).contains("kube-dns");
         intercept(_ -> {});
@@ -211,10 +201,7 @@ class JoinObjectsTest extends ClusterFixture {
     }
 
     private List<String> mapsWith(String text) {
-        return list(ApiKind.CONFIG_MAP).stream()
-                .filter(map -> map.tree().path("data").toString().contains(text))
-                .map(KubeObject::name)
-                .toList();
+        return names(ApiKind.CONFIG_MAP, map -> map.tree().path("data").toString().contains(text));
     }
 
     private Path authorityIn(Path keys) {

@@ -114,11 +114,10 @@ class DaemonPlacementTest extends DaemonSetFixture {
 
     @Test
     void aRefusedPodIsReportedAndRetried() {
-        intercept(request -> {
-            if (request instanceof ApiRequest.Create && request.kind().equals(ApiKind.POD)) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests(
+                "down",
+                request ->
+                        request instanceof ApiRequest.Create && request.kind().equals(ApiKind.POD));
         startWithSet("{}");
         assertThat(events("agent")).containsExactly("FailedCreate: Error creating: down");
         assertThat(status("desiredNumberScheduled")).isEqualTo(3);

@@ -6,7 +6,6 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class DaemonRolloutTest extends DaemonSetFixture {
@@ -107,8 +106,7 @@ class DaemonRolloutTest extends DaemonSetFixture {
     void aSetAtRestCausesNoRequest() {
         startWithSet("{}");
         setReady(podOn("a").name(), true);
-        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
-        intercept(requests::add);
+        List<ApiRequest> requests = recordRequests();
 
         run(DaemonSetController::register);
 

@@ -3,9 +3,6 @@ package io.leme.controllers.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.ClusterFixture;
-import io.leme.controllers.informer.ControllerContext;
-import io.leme.controllers.replicaset.ReplicaSetController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
@@ -14,23 +11,13 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class DeploymentControllerTest extends ClusterFixture {
+class DeploymentControllerTest extends DeploymentFixture {
     private static final ApiKind DEPLOYMENT = ApiKind.DEPLOYMENT;
     private static final ApiKind SET = ApiKind.REPLICA_SET;
     private static final ApiKind POD = ApiKind.POD;
-
-    private ControllerContext running;
-
-    @BeforeEach
-    void start() {
-        run(ReplicaSetController::register);
-        running = run(DeploymentController::register);
-    }
 
     @Test
     void aNewDeploymentBecomesAvailable() {
@@ -120,8 +107,7 @@ class DeploymentControllerTest extends ClusterFixture {
         assertThat(sizes()).isEqualTo("v1=0");
         assertThat(web().status().path("terminatingReplicas").asInt()).isEqualTo(1);
 
-        admin.deleteNow(get(POD, old));
-        settle();
+        removePod(old);
         assertThat(sizes()).isEqualTo("v1=0 v2=1");
     }
 
@@ -229,25 +215,12 @@ class DeploymentControllerTest extends ClusterFixture {
     void aRestartInARolloutWritesNothingAndGoesOn() {
         deployReady("replicas: 4");
         setImage("v2");
-        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
-        intercept(requests::add);
+        List<ApiRequest> requests = recordRequests();
         restart();
         assertThat(requests).isEmpty();
 
         makeAllReady();
         assertThat(sizes()).isEqualTo("v1=0 v2=4");
-    }
-
-    private void deploy(String fields) {
-        create(
-                DEPLOYMENT,
-                """
-                metadata: {name: web}
-                spec: {%s, selector: {matchLabels: {app: web}},
-                  template: {metadata: {labels: {app: web}},
-                    spec: {containers: [{name: c, image: v1}]}}}
-                """
-                        .formatted(fields));
     }
 
     private void deployReady(String fields) {
@@ -267,23 +240,6 @@ class DeploymentControllerTest extends ClusterFixture {
                         .formatted(name, labels, labels, labels, image));
     }
 
-    private void setImage(String image) {
-        patch(
-                DEPLOYMENT,
-                "web",
-                "spec: {template: {spec: {containers: [{name: c, image: %s}]}}}".formatted(image));
-    }
-
-    private void makeAllReady() {
-        list(POD).stream()
-                .filter(pod -> !pod.asPod().isReady())
-                .findFirst()
-                .ifPresent(pod -> {
-                    setReady(pod.name(), true);
-                    makeAllReady();
-                });
-    }
-
     private void restart() {
         running.close();
         running = run(DeploymentController::register);
@@ -295,10 +251,6 @@ class DeploymentControllerTest extends ClusterFixture {
                 throw ApiErrors.of(StatusReason.FORBIDDEN, "no quota");
             }
         });
-    }
-
-    private KubeObject web() {
-        return get(DEPLOYMENT, "web");
     }
 
     private String reason(String condition) {

@@ -2,27 +2,19 @@ package io.leme.controllers.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.Refusals;
-import io.leme.controllers.replicaset.ReplicaSetController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Deployments and their ReplicaSets with refused requests and a wrong clock.
-class DeploymentFaultsTest extends ClusterFixture {
-    @BeforeEach
-    void start() {
-        run(ReplicaSetController::register);
-        run(DeploymentController::register);
-    }
+class DeploymentFaultsTest extends DeploymentFixture {
 
     @Test
     void aPodWhoseDeletionIsRefusedHoldsUpNoOther() {
@@ -117,32 +109,5 @@ class DeploymentFaultsTest extends ClusterFixture {
         assertThat(web().condition("Progressing").isTrue()).isTrue();
         advanceSeconds(1);
         assertThat(web().condition("Progressing").isTrue()).isFalse();
-    }
-
-    private void deploy(String spec) {
-        createOwner(ApiKind.DEPLOYMENT, spec);
-    }
-
-    private void createOwner(ApiKind kind, String spec) {
-        create(
-                kind,
-                """
-                metadata: {name: web}
-                spec: {%s, selector: {matchLabels: {app: web}}, template:
-                  {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: v1}]}}}
-                """
-                        .formatted(spec));
-    }
-
-    private void change(String spec) {
-        patch(ApiKind.DEPLOYMENT, "web", "spec: {" + spec + "}");
-    }
-
-    private void setImage(String image) {
-        change("template: {spec: {containers: [{name: c, image: " + image + "}]}}");
-    }
-
-    private KubeObject web() {
-        return get(ApiKind.DEPLOYMENT, "web");
     }
 }

@@ -13,7 +13,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.Condition;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,8 +106,7 @@ class DisruptionControllerTest extends ClusterFixture {
         createReadyPod("a", "");
         createBudget("minAvailable: 0, " + WEB);
         patchStatus(BUDGET, "budget", "disruptedPods: {a: '%s'}".formatted(START));
-        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
-        intercept(requests::add);
+        List<ApiRequest> requests = recordRequests();
         running.close();
         run(DisruptionController::register);
 
@@ -141,10 +139,7 @@ class DisruptionControllerTest extends ClusterFixture {
     }
 
     private List<String> disruptionTargets() {
-        return list(POD).stream()
-                .filter(pod -> pod.condition("DisruptionTarget").isTrue())
-                .map(KubeObject::name)
-                .toList();
+        return names(POD, pod -> pod.condition("DisruptionTarget").isTrue());
     }
 
     private void createBudget(String spec) {

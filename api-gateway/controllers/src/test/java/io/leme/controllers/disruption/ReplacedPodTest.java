@@ -7,7 +7,6 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.status.ApiErrors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,11 +28,7 @@ class ReplacedPodTest extends ClusterFixture {
     @Test
     void aPodThatIsReplacedInTheSecondOfItsEvictionIsHealthy() {
         grantEviction();
-        intercept(request -> {
-            if (request.kind().equals(BUDGET)) {
-                throw ApiErrors.serviceUnavailable("not now");
-            }
-        });
+        failRequests("not now", request -> request.kind().equals(BUDGET));
         replacePod();
         intercept(_ -> {});
         advanceSeconds(1);

@@ -9,7 +9,6 @@ import io.leme.controllers.nodelifecycle.NodeLifecycleController;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -126,9 +125,7 @@ class LeaderElectorTest extends ClusterFixture {
                 ApiKind.NODE,
                 "{metadata: {name: w}, status: {conditions: [{type: Ready, status: 'True'}]}}");
         Candidate a = candidate("a");
-        intercept(_ -> {
-            throw ApiErrors.serviceUnavailable("no quorum");
-        });
+        failRequests("no quorum", _ -> true);
         attemptAfter(9, a);
         assertThat(a.works()).isTrue();
         advanceSeconds(60);

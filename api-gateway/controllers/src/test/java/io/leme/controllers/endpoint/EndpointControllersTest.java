@@ -14,7 +14,6 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
@@ -199,11 +198,7 @@ class EndpointControllersTest extends ClusterFixture {
     void whatIsDeletedOrRefusedIsWrittenAgain() {
         service(SELECTING);
         pod(1, "");
-        intercept(request -> {
-            if (!request.kind().equals(ApiKind.EVENT)) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests("down", request -> !request.kind().equals(ApiKind.EVENT));
         delete(ENDPOINT_SLICE, slice().name());
         delete(ENDPOINTS, "web");
         assertThat(events("web"))

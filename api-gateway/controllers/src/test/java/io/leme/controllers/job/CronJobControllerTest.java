@@ -8,7 +8,6 @@ import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -192,6 +191,32 @@ class CronJobControllerTest extends ClusterFixture {
         assertThat(status().has("lastSuccessfulTime")).isTrue();
     }
 
+    @Test
+    void aResumeStartsTheMissedJobOfAScheduleThatWasSetWhileSuspended() {
+        missAnHourWhileSuspended();
+        patch(ApiKind.CRON_JOB, "c", "spec: {suspend: false}");
+        patch(ApiKind.CRON_JOB, "c", "spec: {suspend: true}");
+        patch(ApiKind.CRON_JOB, "c", "spec: {schedule: '@hourly'}");
+
+        patch(ApiKind.CRON_JOB, "c", "spec: {suspend: false}");
+
+        assertThat(list(ApiKind.JOB)).hasSize(1);
+    }
+
+    @Test
+    void aScheduleThatIsSetWithTheResumeStartsNothingForThePast() {
+        missAnHourWhileSuspended();
+        patch(ApiKind.CRON_JOB, "c", "spec: {suspend: false, schedule: '@hourly'}");
+
+        assertThat(list(ApiKind.JOB)).isEmpty();
+    }
+
+    private void missAnHourWhileSuspended() {
+        run(CronJobController::register);
+        createCronJob("@yearly", "suspend: true");
+        advance(HOUR);
+    }
+
     private void createCronJob(String schedule, String spec) {
         create(
                 ApiKind.CRON_JOB,
@@ -218,11 +243,7 @@ class CronJobControllerTest extends ClusterFixture {
     }
 
     private void refuse(ApiKind kind) {
-        intercept(request -> {
-            if (request.kind().equals(kind)) {
-                throw ApiErrors.serviceUnavailable("refused");
-            }
-        });
+        failRequests("refused", request -> request.kind().equals(kind));
     }
 
     private JsonNode status() {

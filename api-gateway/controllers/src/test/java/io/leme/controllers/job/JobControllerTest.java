@@ -196,7 +196,7 @@ class JobControllerTest extends JobFixture {
         exit(pod, 42);
 
         assertThat(conditions()).contains("Failed/PodFailurePolicy");
-        assertThat(Condition.find(status(), "Failed").json().path("message").asText())
+        assertThat(Condition.find(status(), "Failed").message())
                 .isEqualTo(
                         "Container c for pod default/%s failed with exit code 42"
                                 + " matching FailJob rule at index 1",

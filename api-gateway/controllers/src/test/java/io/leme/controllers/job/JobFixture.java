@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.PodView;
 import java.util.List;
@@ -63,10 +62,7 @@ abstract class JobFixture extends ClusterFixture {
 
     /// Sorted by name, and so by index.
     protected List<String> active() {
-        return list(ApiKind.POD).stream()
-                .filter(each -> each.asPod().isActive())
-                .map(KubeObject::name)
-                .toList();
+        return names(ApiKind.POD, each -> each.asPod().isActive());
     }
 
     protected List<String> activeIndexes() {

@@ -25,11 +25,9 @@ class JobTrackingTest extends JobFixture {
         exitFirst(0);
         exitFirst(1);
         var left = new AtomicInteger(writesBeforeKill);
-        intercept(request -> {
-            if (!request.kind().equals(ApiKind.EVENT) && left.getAndDecrement() <= 0) {
-                throw ApiErrors.serviceUnavailable("killed");
-            }
-        });
+        failRequests(
+                "killed",
+                request -> !request.kind().equals(ApiKind.EVENT) && left.getAndDecrement() <= 0);
         restart();
         assertThat(Jobs.isFinished(get(ApiKind.JOB, "j"))).isFalse();
 

@@ -151,9 +151,7 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
 
     @Test
     void aRefusedTaintIsRetried() {
-        intercept(_ -> {
-            throw ApiErrors.serviceUnavailable("down");
-        });
+        failRequests("down", _ -> true);
         post("a", "MemoryPressure", "True");
         assertThat(taints("a")).isEmpty();
 

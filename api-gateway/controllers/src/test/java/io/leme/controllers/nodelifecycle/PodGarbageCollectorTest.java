@@ -69,11 +69,7 @@ class PodGarbageCollectorTest extends NodeLifecycleFixture {
     @Test
     void podsStayUntilTheServerConfirmsThatTheirNodeIsGone() {
         createPod("p", "nodeName: missing");
-        intercept(request -> {
-            if (request instanceof ApiRequest.Get) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests("down", request -> request instanceof ApiRequest.Get);
         advanceSeconds(60);
         assertThat(names(ApiKind.POD)).containsExactly("p");
     }

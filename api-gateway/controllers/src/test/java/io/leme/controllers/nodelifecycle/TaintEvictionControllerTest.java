@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,11 +73,7 @@ class TaintEvictionControllerTest extends NodeLifecycleFixture {
     @Test
     void aPodThatArrivesOnATaintedNodeIsEvictedAlsoAfterARefusal() {
         setTaints("a", TAINT);
-        intercept(request -> {
-            if (request instanceof ApiRequest.Delete) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests("down", request -> request instanceof ApiRequest.Delete);
         createPod("p", "nodeName: a");
         assertThat(evicted()).isEmpty();
 
@@ -171,9 +166,6 @@ class TaintEvictionControllerTest extends NodeLifecycleFixture {
     }
 
     private List<String> evicted() {
-        return list(ApiKind.POD).stream()
-                .filter(KubeObject::isTerminating)
-                .map(KubeObject::name)
-                .toList();
+        return names(ApiKind.POD, KubeObject::isTerminating);
     }
 }

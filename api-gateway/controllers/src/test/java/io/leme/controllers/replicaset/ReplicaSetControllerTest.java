@@ -7,7 +7,6 @@ import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
-import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
@@ -183,11 +182,8 @@ class ReplicaSetControllerTest extends ClusterFixture {
     @Test
     void aRestartInTheMiddleOfTheCreationsDoublesNoPod() {
         var creations = new AtomicInteger();
-        intercept(request -> {
-            if (request.kind().equals(POD) && creations.incrementAndGet() > 3) {
-                throw ApiErrors.serviceUnavailable("killed");
-            }
-        });
+        failRequests(
+                "killed", request -> request.kind().equals(POD) && creations.incrementAndGet() > 3);
         createSet(8);
         running.close();
         List<String> before = names(POD);
@@ -246,10 +242,7 @@ class ReplicaSetControllerTest extends ClusterFixture {
     }
 
     private List<String> activePods() {
-        return list(POD).stream()
-                .filter(each -> each.asPod().isActive())
-                .map(KubeObject::name)
-                .toList();
+        return names(POD, each -> each.asPod().isActive());
     }
 
     private int count(String field) {

@@ -6,13 +6,6 @@ import io.leme.machinery.apiclient.ApiKind;
 import org.junit.jupiter.api.Test;
 
 class NominationTest extends SchedulerFixture {
-    private static final String AWAY_FROM_DB =
-            """
-            affinity:
-              podAntiAffinity:
-                requiredDuringSchedulingIgnoredDuringExecution:
-                - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}
-            """;
 
     @Test
     void aPodStaysNominatedForItsNodeWhileOtherNodesAreOnlyEquallyGood() {
@@ -63,7 +56,7 @@ class NominationTest extends SchedulerFixture {
         node("a", "", "cpu: 1, pods: 9");
         pod("low", requests("cpu: 1"));
         pod("db", requests("cpu: 1") + "priority: 9");
-        pod("web", AWAY_FROM_DB);
+        pod("web", required("podAntiAffinity", "db", ""));
         assertThat(nodeOf("web")).isEmpty();
 
         patch(ApiKind.POD, "db", "metadata: {labels: {app: other}}");

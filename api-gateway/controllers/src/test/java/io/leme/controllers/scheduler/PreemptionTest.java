@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -78,15 +77,7 @@ class PreemptionTest extends SchedulerFixture {
         pod("db", "");
         pod("web", "");
 
-        pod(
-                "urgent",
-                """
-                priority: 9
-                affinity:
-                  podAntiAffinity:
-                    requiredDuringSchedulingIgnoredDuringExecution:
-                    - {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: db}}}
-                """);
+        pod("urgent", required("podAntiAffinity", "db", "") + "priority: 9");
 
         assertThat(terminating()).containsExactly("db");
         removePod("db");
@@ -162,11 +153,7 @@ class PreemptionTest extends SchedulerFixture {
     void aRefusedDeletionIsRetriedAfterAPause() {
         node("a", "", "pods: 1");
         pod("low", "terminationGracePeriodSeconds: 0");
-        intercept(request -> {
-            if (request instanceof ApiRequest.Delete) {
-                throw ApiErrors.serviceUnavailable("not now");
-            }
-        });
+        failRequests("not now", request -> request instanceof ApiRequest.Delete);
         pod("urgent", "priority: 9");
         assertThat(nominated("urgent")).isEqualTo("a");
         intercept(_ -> {});
@@ -185,9 +172,6 @@ class PreemptionTest extends SchedulerFixture {
     }
 
     private List<String> terminating() {
-        return list(ApiKind.POD).stream()
-                .filter(KubeObject::isTerminating)
-                .map(KubeObject::name)
-                .toList();
+        return names(ApiKind.POD, KubeObject::isTerminating);
     }
 }

@@ -56,10 +56,16 @@ abstract class SchedulerFixture extends ClusterFixture {
                 .formatted(amounts);
     }
 
-    /// Plays the kubelet that ends a pod.
-    final void removePod(String name) {
-        admin.deleteNow(get(ApiKind.POD, name));
-        settle();
+    /// The field `affinity` with one required term about the pods of an app on the same node.
+    static String required(String kind, String app, String more) {
+        return """
+        affinity:
+          %s:
+            requiredDuringSchedulingIgnoredDuringExecution:
+            - {topologyKey: kubernetes.io/hostname,
+               labelSelector: {matchLabels: {app: %s}}, %s}
+        """
+                .formatted(kind, app, more);
     }
 
     final String nodeOf(String pod) {

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -138,8 +136,7 @@ class SchedulerTest extends SchedulerFixture {
     void anAttemptWithTheSameResultWritesNothing() {
         node("a", "");
         pod("web", "nodeSelector: {disk: ssd}");
-        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
-        intercept(requests::add);
+        List<ApiRequest> requests = recordRequests();
 
         patch(ApiKind.NODE, "a", "metadata: {labels: {disk: tape}}");
 
@@ -161,11 +158,7 @@ class SchedulerTest extends SchedulerFixture {
     @Test
     void aRefusedBindingFreesTheRoomAndIsRetriedAfterAPause() {
         node("a", "", "pods: 1");
-        intercept(request -> {
-            if (request instanceof ApiRequest.Post) {
-                throw ApiErrors.serviceUnavailable("not now");
-            }
-        });
+        failRequests("not now", request -> request instanceof ApiRequest.Post);
         pod("web", "");
         assertThat(scheduledCondition("web").path("reason").asText()).isEqualTo("SchedulerError");
         assertThat(whyPending("web")).isEqualTo("running Bind plugin \"DefaultBinder\": not now");

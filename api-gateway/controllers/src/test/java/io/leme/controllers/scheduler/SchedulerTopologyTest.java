@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SchedulerTopologyTest extends SchedulerFixture {
-    private static final String HOST = "kubernetes.io/hostname";
 
     @Test
     void aRequiredSpreadKeepsTheSkewAndWaitsForMoreDomains() {
@@ -113,15 +112,5 @@ class SchedulerTopologyTest extends SchedulerFixture {
            labelSelector: {matchLabels: {app: web}}, %s}
         """
                 .formatted(more);
-    }
-
-    private static String required(String kind, String app, String more) {
-        return """
-        affinity:
-          %s:
-            requiredDuringSchedulingIgnoredDuringExecution:
-            - {topologyKey: %s, labelSelector: {matchLabels: {app: %s}}, %s}
-        """
-                .formatted(kind, HOST, app, more);
     }
 }

@@ -160,12 +160,7 @@ class SchedulerVolumeTest extends SchedulerFixture {
 
     @Test
     void aNodeAttachesNoMoreVolumesThanItsDriverAllows() {
-        create(
-                ApiKind.v1("storage.k8s.io", "CSINode", "csinodes"),
-                """
-                metadata: {name: a}
-                spec: {drivers: [{name: csi.example.com, nodeID: a, allocatable: {count: 1}}]}
-                """);
+        allowOneVolumeOnA();
         boundClaim("first", "ReadWriteOnce");
         boundClaim("second", "ReadWriteOnce");
 
@@ -203,12 +198,7 @@ class SchedulerVolumeTest extends SchedulerFixture {
     @Test
     void aVolumeThatIsNotYetDetachedCountsAgainstTheLimit() {
         ApiKind attachment = ApiKind.v1("storage.k8s.io", "VolumeAttachment", "volumeattachments");
-        create(
-                ApiKind.v1("storage.k8s.io", "CSINode", "csinodes"),
-                """
-                metadata: {name: a}
-                spec: {drivers: [{name: csi.example.com, nodeID: a, allocatable: {count: 1}}]}
-                """);
+        allowOneVolumeOnA();
         delete(ApiKind.NODE, "b");
         volume("old", "1Gi", "");
         create(
@@ -285,6 +275,15 @@ class SchedulerVolumeTest extends SchedulerFixture {
 
     private static String mounts(String claim) {
         return "volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]".formatted(claim);
+    }
+
+    private void allowOneVolumeOnA() {
+        create(
+                ApiKind.v1("storage.k8s.io", "CSINode", "csinodes"),
+                """
+                metadata: {name: a}
+                spec: {drivers: [{name: csi.example.com, nodeID: a, allocatable: {count: 1}}]}
+                """);
     }
 
     private void delayingClass(String fields) {

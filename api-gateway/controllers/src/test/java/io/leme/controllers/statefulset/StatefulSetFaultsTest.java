@@ -11,7 +11,6 @@ import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.OwnerReference;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,11 +84,10 @@ class StatefulSetFaultsTest extends StatefulSetFixture {
 
     @Test
     void aSetWhosePodsAreAllRefusedGetsOnlyItsFirstClaim() {
-        intercept(request -> {
-            if (request instanceof ApiRequest.Create && request.kind().equals(ApiKind.POD)) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests(
+                "down",
+                request ->
+                        request instanceof ApiRequest.Create && request.kind().equals(ApiKind.POD));
         start();
 
         createSet("{" + PARALLEL + "}");
@@ -140,18 +138,13 @@ class StatefulSetFaultsTest extends StatefulSetFixture {
                         Features.STANDARD.with(FeatureGate.MAX_UNAVAILABLE_STATEFUL_SET, gate),
                         AggregatedApis.NONE,
                         shared.gateway().devices());
-        var parts =
-                new ControllerContext.Shared(
-                        shared.transports(), shared.informers(), clock, shared.random(), gateway);
-        try (var context = new ControllerContext(parts, "kube-controller-manager")) {
-            context.run(StatefulSetController::register);
-            createSet("{" + PARALLEL + "}");
-            names(ApiKind.POD).forEach(pod -> setReady(pod, !unready.contains(pod)));
+        run(gateway, StatefulSetController::register);
+        createSet("{" + PARALLEL + "}");
+        names(ApiKind.POD).forEach(pod -> setReady(pod, !unready.contains(pod)));
 
-            setImage("v2");
+        setImage("v2");
 
-            assertThat(String.join(" ", images())).isEqualTo(expected);
-        }
+        assertThat(String.join(" ", images())).isEqualTo(expected);
     }
 
     @Test

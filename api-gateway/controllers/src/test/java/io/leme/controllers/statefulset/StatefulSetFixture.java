@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.machinery.apiclient.KubeObject;
 import java.util.List;
-import java.util.Optional;
 
 /// Runs the controller, with a set `web` whose pods have one claim `data`.
 abstract class StatefulSetFixture extends ClusterFixture {
@@ -42,19 +40,6 @@ abstract class StatefulSetFixture extends ClusterFixture {
         start();
         createSet(spec);
         makeAllReady();
-    }
-
-    /// Also those that are created meanwhile.
-    protected void makeAllReady() {
-        for (int i = 0; i < 20; i++) {
-            Optional<KubeObject> next =
-                    list(ApiKind.POD).stream().filter(pod -> !pod.asPod().isReady()).findFirst();
-            if (next.isEmpty()) {
-                return;
-            }
-            setReady(next.get().name(), true);
-        }
-        throw new AssertionError("pods keep being created");
     }
 
     protected void changeSpec(String spec) {

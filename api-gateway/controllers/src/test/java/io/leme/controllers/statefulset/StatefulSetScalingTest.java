@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -57,8 +56,7 @@ class StatefulSetScalingTest extends StatefulSetFixture {
         assertThat(list(ApiKind.POD))
                 .extracting(KubeObject::isTerminating)
                 .containsExactly(false, false, true);
-        admin.deleteNow(get(ApiKind.POD, "web-2"));
-        settle();
+        removePod("web-2");
 
         assertThat(names(ApiKind.POD)).containsExactly("web-0");
     }
@@ -136,11 +134,10 @@ class StatefulSetScalingTest extends StatefulSetFixture {
     @Test
     void aRefusedPodIsReportedAndRetried() {
         start();
-        intercept(request -> {
-            if (request instanceof ApiRequest.Create && request.kind().equals(ApiKind.POD)) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests(
+                "down",
+                request ->
+                        request instanceof ApiRequest.Create && request.kind().equals(ApiKind.POD));
         createSet("replicas: 1");
         assertThat(events("web"))
                 .contains("FailedCreate: Create Pod web-0 in StatefulSet web failed error: down");

@@ -6,7 +6,6 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 class StatefulSetUpdateTest extends StatefulSetFixture {
@@ -91,8 +90,7 @@ class StatefulSetUpdateTest extends StatefulSetFixture {
     @Test
     void aSetAtRestCausesNoRequest() {
         startWithReadySet("replicas: 2");
-        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
-        intercept(requests::add);
+        List<ApiRequest> requests = recordRequests();
 
         start();
 

@@ -47,7 +47,7 @@ class AttachDetachControllerTest extends ClusterFixture {
     void theDisksOfANodeWaitForAWebhookTogether() {
         createPod("a", "data");
         running.close();
-        removePodOfA();
+        removePod("on-a");
         createBound("other", "h2", "other");
         createPod("a", "other");
         var waiting = new AtomicInteger();
@@ -159,7 +159,7 @@ class AttachDetachControllerTest extends ClusterFixture {
         delete(ApiKind.NODE, "a");
         assertThat(attachedNodes()).containsExactly("a");
 
-        removePodOfA();
+        removePod("on-a");
         assertThat(attachedNodes()).isEmpty();
     }
 
@@ -193,7 +193,7 @@ class AttachDetachControllerTest extends ClusterFixture {
         delete(ApiKind.VOLUME, "disk");
         assertThat(attachedNodes()).containsExactly("a");
 
-        removePodOfA();
+        removePod("on-a");
         assertThat(attachedNodes()).isEmpty();
     }
 
@@ -201,7 +201,7 @@ class AttachDetachControllerTest extends ClusterFixture {
     void anAttachmentWithoutItsVolumeStillExcludesOtherNodes() {
         createPod("a", "data");
         patch(ATTACHMENT, ON_A, "metadata: {finalizers: [disks.test/attacher]}");
-        removePodOfA();
+        removePod("on-a");
         delete(ApiKind.VOLUME, "disk");
         createBound("again", "h1", "again");
         createPod("b", "again");
@@ -222,7 +222,7 @@ class AttachDetachControllerTest extends ClusterFixture {
         createPod("b", "data");
         assertThat(attachedNodes()).isEmpty();
 
-        removePodOfA();
+        removePod("on-a");
         assertThat(attachedNodes()).containsExactly("b");
     }
 
@@ -234,7 +234,7 @@ class AttachDetachControllerTest extends ClusterFixture {
                 throw ApiErrors.internal("down");
             }
         });
-        removePodOfA();
+        removePod("on-a");
         createBound("other", "h2", "other");
         createPod("a", "other");
         assertThat(names(ATTACHMENT)).hasSize(2);
@@ -293,11 +293,6 @@ class AttachDetachControllerTest extends ClusterFixture {
         assertThat(attachedNodes()).containsExactly("b");
     }
 
-    private void removePodOfA() {
-        admin.deleteNow(get(ApiKind.POD, "on-a"));
-        settle();
-    }
-
     private void createBound(String volume, String handle, String claim) {
         create(
                 ApiKind.VOLUME,
@@ -315,7 +310,7 @@ class AttachDetachControllerTest extends ClusterFixture {
         assertThat(reportedOnA()).isEmpty();
         patchStatus(ATTACHMENT, ON_A, "attached: true");
         patchStatus(ApiKind.NODE, "a", "volumesInUse: ['" + DISK + "']");
-        removePodOfA();
+        removePod("on-a");
         createPod("b", "data");
     }
 

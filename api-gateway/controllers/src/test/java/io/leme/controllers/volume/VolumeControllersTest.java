@@ -11,7 +11,6 @@ import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.view.ClaimView;
 import io.leme.machinery.view.StorageView;
 import java.util.stream.IntStream;
@@ -398,11 +397,7 @@ class VolumeControllersTest extends ClusterFixture {
     }
 
     private void refuseRequestsForClaims() {
-        intercept(request -> {
-            if (request.kind().equals(VOLUME_CLAIM)) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests("down", request -> request.kind().equals(VOLUME_CLAIM));
     }
 
     /// @param fields of the spec, which replace those of a volume of 1Gi

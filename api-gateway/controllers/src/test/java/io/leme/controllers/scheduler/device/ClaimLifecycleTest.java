@@ -34,7 +34,7 @@ class ClaimLifecycleTest extends DeviceFixture {
     }
 
     @Test
-    void podsShareAClaimWhichIsReleasedAfterTheLast() throws InterruptedException {
+    void podsShareAClaimWhichIsReleasedAfterTheLast() {
         devices("a", "{name: x}");
         devices("b", "{name: x}");
         pod("one", "resourceClaimName: shared");
@@ -54,7 +54,7 @@ class ClaimLifecycleTest extends DeviceFixture {
     }
 
     @Test
-    void noDeviceIsGivenTwiceWhileWritesAreUnderWayOrAfterARestart() throws InterruptedException {
+    void noDeviceIsGivenTwiceWhileWritesAreUnderWayOrAfterARestart() {
         template();
         IntStream.range(0, 4).forEach(i -> pod("web" + i, FROM_TEMPLATE));
         devices("a", "{name: x}, {name: z}");

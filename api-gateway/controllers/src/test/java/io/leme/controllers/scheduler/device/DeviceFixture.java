@@ -13,7 +13,6 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.placement.DeviceClaims;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /// The scheduler and the claim controller, the nodes `a` and `b`, and the class `gpu`.
@@ -29,7 +28,7 @@ abstract class DeviceFixture extends ClusterFixture {
     private ControllerContext running;
 
     @BeforeEach
-    final void prepare() throws InterruptedException {
+    final void prepare() {
         for (String node : List.of("a", "b")) {
             create(
                     ApiKind.NODE,
@@ -43,26 +42,19 @@ abstract class DeviceFixture extends ClusterFixture {
         start();
     }
 
-    final void start() throws InterruptedException {
+    final void start() {
         var gateway =
                 new GatewayFacilities(Features.STANDARD, AggregatedApis.NONE, SELECTORS::matches);
         running =
-                new ControllerContext(
-                        new ControllerContext.Shared(
-                                shared.transports(),
-                                shared.informers(),
-                                clock,
-                                shared.random(),
-                                gateway),
-                        "test");
-        Scheduler.register(running);
-        ResourceClaimController.register(running);
-        DeviceTaintEvictionController.register(running);
-        running.start();
-        settle();
+                run(
+                        gateway,
+                        context -> {
+                            Scheduler.register(context);
+                            ResourceClaimController.register(context);
+                            DeviceTaintEvictionController.register(context);
+                        });
     }
 
-    @AfterEach
     final void stop() {
         running.close();
     }
@@ -97,11 +89,6 @@ abstract class DeviceFixture extends ClusterFixture {
                 spec: {containers: [{name: c, image: i}], resourceClaims: [{name: gpu, %s}]}
                 """
                         .formatted(name, source));
-    }
-
-    final void removePod(String name) {
-        admin.deleteNow(get(ApiKind.POD, name));
-        settle();
     }
 
     final String nodeOf(String pod) {
