@@ -15,16 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class ChaosMixTest {
-    private final FaultyApi api = new FaultyApi();
-
-    @AfterEach
-    void deleteRules() {
-        api.close();
-    }
+    @AutoClose private final FaultyApi api = new FaultyApi();
 
     @Test
     void aSeedRepeatsItsFaultsForAnotherUserInAnotherNamespaceAndOrder() {

@@ -5,18 +5,13 @@ import static io.leme.gateway.fault.FaultyApi.named;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.fault.FaultyApi.Answer;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultRulesTest {
-    private final FaultyApi api = new FaultyApi();
-
-    @AfterEach
-    void deleteRules() {
-        api.close();
-    }
+    @AutoClose private final FaultyApi api = new FaultyApi();
 
     @ParameterizedTest
     @CsvSource(

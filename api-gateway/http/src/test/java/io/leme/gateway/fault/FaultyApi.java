@@ -8,7 +8,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.AuthenticationResult;
-import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -17,14 +16,12 @@ import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.cache.PatientCaches;
 import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.flow.InFlightLimits;
-import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
+import io.leme.gateway.http.TestRequest;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
 import io.leme.gateway.http.filter.RuleFreshness;
-import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.resource.ResourceHandler;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.registry.Resource;
@@ -54,7 +51,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -144,19 +140,9 @@ final class FaultyApi implements AutoCloseable {
         String patch = body.startsWith("[") ? "json-patch+json" : "merge-patch+json";
         Map<String, String> headers =
                 Map.of("content-type", "application/" + (method.equals("PATCH") ? patch : "json"));
-        String[] parts = target.split("\\?", 2);
-        var request =
-                new Request(
-                        method,
-                        target,
-                        parts[0],
-                        Query.parse(parts.length == 2 ? parts[1] : ""),
-                        name -> Optional.ofNullable(headers.get(name)).stream().toList(),
-                        Set::of,
-                        new Credentials(List.of(), Optional.of(user)),
-                        "test",
-                        () -> body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
-        Reply reply = CHAIN.handle(new Exchange(request));
+        byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+        var request = new TestRequest(method, target).headers(headers).token(user).body(json);
+        Reply reply = CHAIN.handle(request.exchange());
         return new Answer(
                 reply,
                 parse(

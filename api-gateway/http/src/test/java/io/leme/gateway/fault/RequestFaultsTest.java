@@ -11,18 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestFaultsTest {
-    private final FaultyApi api = new FaultyApi();
-
-    @AfterEach
-    void deleteRules() {
-        api.close();
-    }
+    @AutoClose private final FaultyApi api = new FaultyApi();
 
     @Test
     void anErrorReachesOnlyItsUserAndNamesItsRule() {

@@ -5,49 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.audit.AuditTrail;
-import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.authn.TokenFileAuthenticator;
-import io.leme.gateway.authn.TokenScope;
-import io.leme.gateway.authz.BuiltInRules;
-import io.leme.gateway.config.RequestLimits;
-import io.leme.gateway.flow.TestFlows;
-import io.leme.gateway.http.filter.HandlerChain;
-import io.leme.gateway.http.filter.RequestDeadlineFilter;
-import io.leme.gateway.http.filter.RuleFreshness;
-import io.leme.gateway.http.request.Query;
-import io.leme.gateway.http.resource.ResourceHandler;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
-import io.leme.gateway.telemetry.RequestMetrics;
-import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
-import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
-import io.leme.machinery.meta.release.Features;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -68,52 +46,20 @@ class BadInputTest {
     private static final String JSON = "application/json";
     private static final int FUZZED = 1500;
 
-    private final RequestDeadlineFilter deadlines =
-            new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
-    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
     private final ProtobufWriter writer = new ProtobufWriter(SharedSchemas.BUILT_IN);
-    private ResourceCatalog catalog = new ResourceCatalog(List.of());
-    private Handler chain = _ -> NotFoundPage.reply();
+    private final ResourceCatalog catalog = new EngineFixture() {}.catalog;
+    @AutoClose private InProcessApi api;
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
-        Path tokens = Files.writeString(folder.resolve("tokens"), "t,admin,1,system:masters\n");
-        KindSchemas schemas = new KindSchemas(SharedSchemas.BUILT_IN);
-        InstantSource clock = InstantSource.fixed(Instant.parse("2026-11-23T01:02:03Z"));
-        catalog = new EngineFixture() {}.catalog;
         new SystemObjectsBootstrap(catalog).run();
-        chain =
-                HandlerChain.around(
-                        new ResourceHandler(
-                                () -> catalog,
-                                new ObjectDecoder(schemas),
-                                new PatchReader(schemas.builtIn()),
-                                writer,
-                                clock,
-                                System::nanoTime),
-                        new HandlerChain.Parts(
-                                TokenFileAuthenticator.read(tokens, TokenScope.STANDARD),
-                                new BuiltInRules(),
-                                new RuleFreshness(() -> true, Duration.ZERO, () -> 0, 0),
-                                TestFlows.withSeats(100),
-                                AuditTrail.NONE,
-                                deadlines,
-                                clock),
-                        metrics,
-                        writer,
-                        Features.STANDARD,
-                        Optional.empty());
+        api = new InProcessApi(folder, new KindSchemas(SharedSchemas.BUILT_IN), () -> catalog);
     }
 
     /// Anew for each test, because some delete all objects.
     @BeforeEach
     void createTheObjectToChange() {
         post(MAPS, JSON, "{'metadata':{'name':'there'},'data':{'a':'b'}}");
-    }
-
-    @AfterAll
-    void stop() {
-        deadlines.close();
     }
 
     @ParameterizedTest
@@ -434,7 +380,7 @@ class BadInputTest {
         assertRefused(send("GET", "/apis/made.up/v1/things", "timeout=x", JSON, ""), 400, "");
         assertRefused(send("GET", MAPS + "/gone", "", JSON, ""), 404, "");
 
-        assertThat(metrics.scrape()).contains("resource=\"configmaps\"").doesNotContain("made.up");
+        assertThat(api.metrics()).contains("resource=\"configmaps\"").doesNotContain("made.up");
     }
 
     @Test
@@ -476,18 +422,8 @@ class BadInputTest {
 
     private Reply send(String method, String path, String query, String type, byte[] body) {
         var headers = Map.of("content-type", type, "user-agent", "test/1");
-        return chain.handle(
-                new Exchange(
-                        new Request(
-                                method,
-                                query.isEmpty() ? path : path + "?" + query,
-                                path,
-                                Query.parse(query),
-                                name -> Optional.ofNullable(headers.get(name)).stream().toList(),
-                                Set::of,
-                                new Credentials(List.of(), Optional.of("t")),
-                                "test",
-                                () -> body)));
+        String target = query.isEmpty() ? path : path + "?" + query;
+        return api.send(new TestRequest(method, target).headers(headers).token("admin").body(body));
     }
 
     private static String text(Reply reply) {

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,17 +33,12 @@ class CompressionTest {
     private static final HttpField GZIP = new HttpField("content-encoding", "gzip");
 
     @TempDir private static Path folder;
-    private static InProcessApi api;
+    @AutoClose private static InProcessApi api;
 
     @BeforeAll
     static void start() throws IOException {
         api = new InProcessApi(folder);
         create(api, "large", 140_000, "");
-    }
-
-    @AfterAll
-    static void stop() {
-        api.close();
     }
 
     @ParameterizedTest

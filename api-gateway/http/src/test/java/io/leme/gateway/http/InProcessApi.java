@@ -3,7 +3,6 @@ package io.leme.gateway.http;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.audit.AuditTrail;
-import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.Action;
@@ -15,7 +14,6 @@ import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
 import io.leme.gateway.http.filter.RuleFreshness;
-import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.resource.ResourceHandler;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
@@ -42,7 +40,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /// The whole way of a request, from its line to the store, which is a heap.
@@ -56,6 +53,7 @@ public final class InProcessApi implements AutoCloseable {
 
     private final RequestDeadlineFilter deadlines =
             new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
+    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
     private final Handler chain;
 
     /// @param folder for the file of tokens
@@ -93,7 +91,7 @@ public final class InProcessApi implements AutoCloseable {
                                 AuditTrail.NONE,
                                 deadlines,
                                 CLOCK),
-                        new RequestMetrics(() -> 0),
+                        metrics,
                         new ProtobufWriter(SCHEMAS),
                         schemas.features(),
                         Optional.empty());
@@ -120,19 +118,16 @@ public final class InProcessApi implements AutoCloseable {
 
     public Reply send(
             String method, String target, Map<String, String> headers, String body, String user) {
-        String[] parts = target.split("\\?", 2);
-        return chain.handle(
-                new Exchange(
-                        new Request(
-                                method,
-                                target,
-                                parts[0],
-                                Query.parse(parts.length == 2 ? parts[1] : ""),
-                                name -> Optional.ofNullable(headers.get(name)).stream().toList(),
-                                Set::of,
-                                new Credentials(List.of(), Optional.of(user)),
-                                "test",
-                                () -> body.getBytes(StandardCharsets.UTF_8))));
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        return send(new TestRequest(method, target).headers(headers).token(user).body(bytes));
+    }
+
+    Reply send(TestRequest request) {
+        return chain.handle(request.exchange());
+    }
+
+    String metrics() {
+        return metrics.scrape();
     }
 
     @Override

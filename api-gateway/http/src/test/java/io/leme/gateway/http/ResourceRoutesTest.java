@@ -12,7 +12,7 @@ import io.leme.machinery.meta.option.ListOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,16 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ResourceRoutesTest {
-    private static InProcessApi api;
+    @AutoClose private static InProcessApi api;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         api = new InProcessApi(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        api.close();
     }
 
     /// All of these are authorized in the namespace `default`.

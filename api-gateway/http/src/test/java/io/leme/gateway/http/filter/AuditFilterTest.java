@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.audit.RecordingTrail;
-import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
-import io.leme.gateway.http.request.Query;
+import io.leme.gateway.http.TestRequest;
 import io.leme.gateway.http.request.RequestInfoParser;
 import io.leme.gateway.http.resource.StreamedBody;
 import io.leme.machinery.audit.AuditAnnotations;
@@ -19,9 +18,6 @@ import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,29 +110,19 @@ class AuditFilterTest {
                     """)
     void thePeerIsTheLastSourceAddress(String remote, String hops, String real, String all) {
         Request request =
-                request("/", "", remote, Map.of("x-forwarded-for", hops, "x-real-ip", real));
+                new TestRequest("GET", "/")
+                        .from(remote)
+                        .headers(Map.of("x-forwarded-for", hops, "x-real-ip", real))
+                        .build();
 
         assertThat(SourceIps.of(request)).hasToString(all);
     }
 
     private Reply send(String path, String query, Handler handler) {
-        var exchange = new Exchange(request(path, query, "/10.0.0.1:5", Map.of()));
+        String target = query.isEmpty() ? path : path + "?" + query;
+        Exchange exchange = new TestRequest("GET", target).from("/10.0.0.1:5").exchange();
         exchange.setInfo(RequestInfoParser.parse("GET", path, exchange.request().query()));
         return new AuditFilter(log.trail())
                 .handle(exchange, known -> AuditFilter.receive(known, handler));
-    }
-
-    private static Request request(
-            String path, String query, String remote, Map<String, String> headers) {
-        return new Request(
-                "GET",
-                query.isEmpty() ? path : path + "?" + query,
-                path,
-                Query.parse(query),
-                name -> Stream.ofNullable(headers.get(name)).toList(),
-                Set::of,
-                new Credentials(List.of(), Optional.empty()),
-                remote,
-                () -> new byte[0]);
     }
 }

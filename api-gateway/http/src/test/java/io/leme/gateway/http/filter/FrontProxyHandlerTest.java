@@ -2,18 +2,15 @@ package io.leme.gateway.http.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.config.ProxyHeaders;
-import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
-import io.leme.gateway.http.request.Query;
+import io.leme.gateway.http.TestRequest;
 import io.leme.machinery.meta.User;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FrontProxyHandlerTest {
@@ -81,18 +78,8 @@ class FrontProxyHandlerTest {
                     seen.add(exchange.request());
                     return Reply.text(200, "");
                 };
-        var request =
-                new Request(
-                        "GET",
-                        "/",
-                        "/",
-                        Query.EMPTY,
-                        name -> fields.getOrDefault(name, List.of()),
-                        fields::keySet,
-                        new Credentials(List.of(), Optional.empty()),
-                        "test",
-                        () -> new byte[0]);
-        var _ = FrontProxyHandler.around(last, headers).handle(new Exchange(request));
+        var request = new TestRequest("GET", "/").repeatedHeaders(fields);
+        var _ = FrontProxyHandler.around(last, headers).handle(request.exchange());
         return seen.getFirst();
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.audit.AuditTrail;
-import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.BuiltInRules;
@@ -15,8 +14,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
-import io.leme.gateway.http.request.Query;
+import io.leme.gateway.http.TestRequest;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.ProtobufWriter;
@@ -32,9 +30,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +42,7 @@ class HandlerChainTest {
     private static final Handler FINE = _ -> Reply.text(200, "fine");
     private static final ProtobufSchemas SCHEMAS = ProtobufSchemas.load();
 
+    @AutoClose
     private final RequestDeadlineFilter deadlines =
             new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
 
@@ -55,11 +53,6 @@ class HandlerChainTest {
     void writeTokens() throws IOException {
         tokens = temporary.resolve("tokens.csv");
         Files.writeString(tokens, "root,admin,1,system:masters\nuser,jane,2\n");
-    }
-
-    @AfterEach
-    void stop() {
-        deadlines.close();
     }
 
     @Test
@@ -253,8 +246,7 @@ class HandlerChainTest {
                     }
                     return Reply.text(200, "late");
                 };
-        var exchange =
-                new Exchange(request("GET", "/version", "", Map.of(), Query.parse("timeout=50ms")));
+        var exchange = get("/version?timeout=50ms", "");
 
         Reply reply = chain(slow).handle(exchange);
 
@@ -290,22 +282,7 @@ class HandlerChainTest {
 
     private static Exchange exchange(
             String method, String path, String token, Map<String, String> headers) {
-        return new Exchange(request(method, path, token, headers, Query.EMPTY));
-    }
-
-    private static Request request(
-            String method, String path, String token, Map<String, String> headers, Query query) {
-        Optional<String> bearer = token.isEmpty() ? Optional.empty() : Optional.of(token);
-        return new Request(
-                method,
-                query.received().isEmpty() ? path : path + "?" + query.received(),
-                path,
-                query,
-                name -> Optional.ofNullable(headers.get(name)).map(List::of).orElse(List.of()),
-                Set::of,
-                new Credentials(List.of(), bearer),
-                "test",
-                () -> new byte[0]);
+        return new TestRequest(method, path).token(token).headers(headers).exchange();
     }
 
     private static String body(Handler handler, Exchange exchange) {

@@ -2,8 +2,7 @@ package io.leme.gateway.http.filter;
 
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.http.Exchange;
-import io.leme.gateway.http.Request;
-import io.leme.gateway.http.request.Query;
+import io.leme.gateway.http.TestRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,18 +20,8 @@ final class HeaderRequests {
             String[] parts = line.split("=", 2);
             headers.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
         }
-        String[] parts = target.split("\\?", 2);
         String authorization = headers.getOrDefault("authorization", List.of("")).getFirst();
-        return new Exchange(
-                new Request(
-                        "GET",
-                        target,
-                        parts[0],
-                        parts.length == 1 ? Query.EMPTY : Query.parse(parts[1]),
-                        name -> headers.getOrDefault(name, List.of()),
-                        headers::keySet,
-                        new Credentials(List.of(), Credentials.bearerTokenIn(authorization)),
-                        "test",
-                        () -> new byte[0]));
+        String token = Credentials.bearerTokenIn(authorization).orElse("");
+        return new TestRequest("GET", target).repeatedHeaders(headers).token(token).exchange();
     }
 }

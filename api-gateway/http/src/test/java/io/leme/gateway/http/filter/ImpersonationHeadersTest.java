@@ -3,9 +3,7 @@ package io.leme.gateway.http.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.http.Request;
-import io.leme.gateway.http.request.Query;
+import io.leme.gateway.http.TestRequest;
 import io.leme.machinery.meta.User;
 import java.util.List;
 import java.util.Map;
@@ -91,15 +89,6 @@ class ImpersonationHeadersTest {
 
     private static Optional<ImpersonationHeaders> read(Map<String, List<String>> headers) {
         return ImpersonationHeaders.of(
-                new Request(
-                        "GET",
-                        "/api",
-                        "/api",
-                        Query.EMPTY,
-                        name -> headers.getOrDefault(name, List.of()),
-                        headers::keySet,
-                        new Credentials(List.of(), Optional.empty()),
-                        "test",
-                        () -> new byte[0]));
+                new TestRequest("GET", "/api").repeatedHeaders(headers).build());
     }
 }

@@ -2,10 +2,8 @@ package io.leme.gateway.http.filter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
+import io.leme.gateway.http.TestRequest;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestInfoParser;
 import io.leme.gateway.telemetry.RequestMeasurement;
@@ -13,8 +11,6 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.Samples;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -125,19 +121,8 @@ class MetricsFilterTest {
     }
 
     private Reply handle(String method, String path, boolean served, Supplier<Reply> handler) {
-        var credentials = new Credentials(List.of(), Optional.empty());
         return measuring.handle(
-                new Exchange(
-                        new Request(
-                                method,
-                                path,
-                                path,
-                                Query.EMPTY,
-                                _ -> List.of(),
-                                Set::of,
-                                credentials,
-                                "test",
-                                () -> new byte[0])),
+                new TestRequest(method, path).exchange(),
                 exchange -> {
                     exchange.setInfo(RequestInfoParser.parse(method, path, Query.EMPTY));
                     if (served) {

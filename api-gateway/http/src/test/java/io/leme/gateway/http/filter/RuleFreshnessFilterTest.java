@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class RuleFreshnessFilterTest {
@@ -24,15 +24,13 @@ class RuleFreshnessFilterTest {
     private final AtomicLong now = new AtomicLong();
     private final AtomicInteger confirmations = new AtomicInteger();
     private final AtomicInteger authentications = new AtomicInteger();
+
+    @AutoClose
     private RuleFreshness rules =
             new RuleFreshness(this::confirm, Duration.ofNanos(BOUND), now::get, 0);
+
     private volatile Runnable store = () -> {};
     private volatile boolean accountExists = true;
-
-    @AfterEach
-    void close() {
-        rules.close();
-    }
 
     @Test
     void aGatewayThatIsCutOffServesItsCachesUpToTheBound() {

@@ -6,13 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
+import io.leme.gateway.http.TestRequest;
 import io.leme.gateway.http.request.NegotiatedMediaType;
-import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
@@ -29,9 +26,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -68,7 +63,7 @@ class ResponseEncoderTest {
                         "",
                         OptionalLong.empty(),
                         List.of(ApiObject.own(object, 5)));
-        ResourceCall call = call(definition, Query.parse(query));
+        ResourceCall call = call(definition, query);
 
         Reply reply =
                 responses.list(
@@ -168,7 +163,7 @@ class ResponseEncoderTest {
         var negotiated =
                 NegotiatedMediaType.negotiate(
                         "application/" + type, NegotiatedMediaType.ResponseKind.LIST, true);
-        return responses.list(call(definition, Query.parse(query)), negotiated, list);
+        return responses.list(call(definition, query), negotiated, list);
     }
 
     private byte[] body(ResourceList list, String type, String query) throws InterruptedException {
@@ -187,18 +182,8 @@ class ResponseEncoderTest {
         return body.toByteArray();
     }
 
-    private static ResourceCall call(ResourceDefinition definition, Query query) {
-        var request =
-                new Request(
-                        "GET",
-                        "/",
-                        "/",
-                        query,
-                        _ -> List.of(),
-                        Set::of,
-                        new Credentials(List.of(), Optional.empty()),
-                        "test",
-                        () -> new byte[0]);
+    private static ResourceCall call(ResourceDefinition definition, String query) {
+        var request = new TestRequest("GET", "/?" + query);
         var info =
                 new RequestInfo.OfResource(
                         "/",
@@ -211,6 +196,6 @@ class ResponseEncoderTest {
                         "",
                         new RequestInfo.Shape(
                                 false, false, List.of(definition.resource().resource())));
-        return new ResourceCall(new Exchange(request), info, () -> definition);
+        return new ResourceCall(request.exchange(), info, () -> definition);
     }
 }

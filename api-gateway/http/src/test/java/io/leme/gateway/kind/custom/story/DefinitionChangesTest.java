@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +34,7 @@ class DefinitionChangesTest {
     private static final String BLUE = "'colour':{'type':'string','default':'blue'}";
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
-    private static HeapStoryServer server;
+    @AutoClose private static HeapStoryServer server;
 
     private final String group = "g" + NUMBERS.incrementAndGet() + ".example";
     private final String definition =
@@ -45,11 +45,6 @@ class DefinitionChangesTest {
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
         server = new HeapStoryServer(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
     }
 
     @Test

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -46,7 +46,7 @@ class DefinitionStoriesTest {
     /// A story mostly waits for kube-apiserver's fixed delays.
     private static final int RECORDED_AT_ONCE = 16;
 
-    private static HeapStoryServer gateway;
+    @AutoClose private static HeapStoryServer gateway;
 
     @BeforeAll
     @Timeout(value = 1, unit = TimeUnit.HOURS)
@@ -68,11 +68,6 @@ class DefinitionStoriesTest {
                 each.get();
             }
         }
-    }
-
-    @AfterAll
-    static void stop() {
-        gateway.close();
     }
 
     private static Path record(StoryServer server, int seed) throws IOException {
