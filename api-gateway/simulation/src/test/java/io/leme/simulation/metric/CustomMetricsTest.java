@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.autoscaling.AutoscalerController;
 import io.leme.controllers.config.GatewayFacilities;
-import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.replicaset.ReplicaSetController;
 import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.apiclient.ApiKind;
@@ -16,8 +15,6 @@ import io.leme.machinery.view.Condition;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class CustomMetricsTest extends ClusterFixture {
@@ -38,18 +35,10 @@ class CustomMetricsTest extends ClusterFixture {
     /// The items that a server answers with, by path.
     private final Map<String, String> served = new ConcurrentHashMap<>();
 
-    private @Nullable ControllerContext running;
     private boolean simulated = true;
 
-    @AfterEach
-    void stop() {
-        if (running != null) {
-            running.close();
-        }
-    }
-
     @Test
-    void anExternalMetricScalesToZeroAndBack() throws InterruptedException {
+    void anExternalMetricScalesToZeroAndBack() {
         start(Features.STANDARD, 0, QUEUE);
         assertThat(condition("ScalingActive").message())
                 .contains("unable to get external metric default/jobs|waiting/nil: ")
@@ -73,8 +62,7 @@ class CustomMetricsTest extends ClusterFixture {
     }
 
     @Test
-    void theConditionSurvivesAChangeOfTheAutoscalerDuringTheRescaling()
-            throws InterruptedException {
+    void theConditionSurvivesAChangeOfTheAutoscalerDuringTheRescaling() {
         start(Features.STANDARD, 0, QUEUE);
         intercept(request -> {
             if (request instanceof ApiRequest.Update && request.kind().equals(SET)) {
@@ -88,7 +76,7 @@ class CustomMetricsTest extends ClusterFixture {
     }
 
     @Test
-    void withoutTheGateThereIsNoCondition() throws InterruptedException {
+    void withoutTheGateThereIsNoCondition() {
         start(Features.STANDARD.with(FeatureGate.HPA_SCALE_TO_ZERO, false), 1, QUEUE);
 
         annotate(AUTOSCALER, "scaler", "metric.jobs_waiting", "40");
@@ -98,7 +86,7 @@ class CustomMetricsTest extends ClusterFixture {
     }
 
     @Test
-    void readyPodsShareATotalAndAWrongValueIsNamed() throws InterruptedException {
+    void readyPodsShareATotalAndAWrongValueIsNamed() {
         start(Features.STANDARD, 1, REQUESTS);
 
         annotate(SET, "web", "total-metric.rps", "many");
@@ -114,7 +102,7 @@ class CustomMetricsTest extends ClusterFixture {
     }
 
     @Test
-    void theValueOfAnObjectMultipliesTheReadyPods() throws InterruptedException {
+    void theValueOfAnObjectMultipliesTheReadyPods() {
         create(ApiKind.SERVICE, "{metadata: {name: web}, spec: {ports: [{port: 80}]}}");
         start(Features.STANDARD, 1, HITS);
 
@@ -126,7 +114,7 @@ class CustomMetricsTest extends ClusterFixture {
     }
 
     @Test
-    void withoutAnnotationsTheServersAreAsked() throws InterruptedException {
+    void withoutAnnotationsTheServersAreAsked() {
         String custom = "custom.metrics.k8s.io/v1beta1/namespaces/default/";
         served.put(
                 "external.metrics.k8s.io/v1beta1/namespaces/default/jobs%7Cwaiting?labelSelector=",
@@ -149,7 +137,7 @@ class CustomMetricsTest extends ClusterFixture {
     }
 
     @Test
-    void withRealNodesAnnotationsAreNoMetrics() throws InterruptedException {
+    void withRealNodesAnnotationsAreNoMetrics() {
         simulated = false;
         start(Features.STANDARD, 1, QUEUE + "," + REQUESTS);
 
@@ -163,7 +151,7 @@ class CustomMetricsTest extends ClusterFixture {
     }
 
     @Test
-    void withRealNodesUsageComesFromTheMetricsServer() throws InterruptedException {
+    void withRealNodesUsageComesFromTheMetricsServer() {
         simulated = false;
         start(
                 Features.STANDARD,
@@ -180,28 +168,14 @@ class CustomMetricsTest extends ClusterFixture {
         assertThat(replicas()).isEqualTo(3);
     }
 
-    private void start(Features features, int minimum, String metrics) throws InterruptedException {
+    private void start(Features features, int minimum, String metrics) {
         run(ReplicaSetController::register);
         AggregatedApis servers =
                 (_, version, target) ->
                         Optional.ofNullable(served.get(version + target))
                                 .map(items -> yaml("items: [" + items + "]"));
         var gateway = new GatewayFacilities(features, servers, shared.gateway().devices());
-        running =
-                new ControllerContext(
-                        new ControllerContext.Shared(
-                                shared.transports(),
-                                shared.informers(),
-                                clock,
-                                shared.random(),
-                                gateway),
-                        "kube-controller-manager");
-        if (simulated) {
-            AnnotatedMetrics.register(running);
-        } else {
-            AutoscalerController.register(running);
-        }
-        running.start();
+        run(gateway, simulated ? AnnotatedMetrics::register : AutoscalerController::register);
         create(
                 SET,
                 """

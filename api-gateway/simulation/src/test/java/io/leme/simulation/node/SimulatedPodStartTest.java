@@ -3,7 +3,6 @@ package io.leme.simulation.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.machinery.apiclient.ApiKind;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -92,9 +91,7 @@ class SimulatedPodStartTest extends SimulatedNodeFixture {
 
     @Test
     void aRefusedWriteIsRepeated() {
-        intercept(_ -> {
-            throw ApiErrors.serviceUnavailable("down");
-        });
+        failRequests("down", _ -> true);
         pod("web", "", "");
         assertThat(summary("web")).isEqualTo("Pending");
 

@@ -3,45 +3,19 @@ package io.leme.simulation.node.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.leme.gateway.http.request.Query;
-import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.PodLogOptions;
 import io.leme.simulation.node.stream.shell.Stdio;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// The ends of logs, and the memory of logs and shells.
-class ContainerLimitsTest {
-    private static final String START = "2026-01-01T00:00:00Z";
+class ContainerLimitsTest extends ContainerFixture {
     private static final String RUNNING = "running: {startedAt: '" + START + "'}";
 
-    private ObjectNode pod = JsonNodeFactory.instance.objectNode();
-    private final SimulatedContainers containers =
-            new SimulatedContainers(new ThePod(), InstantSource.fixed(Instant.parse(START)));
-
-    private final class ThePod implements SimulatedPods {
-        @Override
-        public Optional<ObjectNode> find(NamespacedName name) {
-            return Optional.of(pod);
-        }
-
-        @Override
-        public void annotate(ObjectMeta meta, Map<String, String> annotations) {}
-    }
-
-    private void setPod(String state, String logs) throws IOException {
+    private void setPod(String state, String logs) {
         String text =
                 """
                 metadata: {name: web, namespace: default, uid: u}
@@ -49,12 +23,8 @@ class ContainerLimitsTest {
                 status: {containerStatuses: [{name: main, state: {%s}}]}
                 """
                         .formatted(state);
-        pod = (ObjectNode) new YAMLMapper().readTree(text);
-        pod.withObject("/metadata/annotations").put("simulation.leme.io/logs", logs);
-    }
-
-    private InputStream log(String query) {
-        return containers.log(pod, "main", PodLogOptions.parse(Query.parse(query), "web"));
+        pod = yaml(text);
+        annotate("logs", logs);
     }
 
     /// Both outputs, and then the exit code.
@@ -66,26 +36,26 @@ class ContainerLimitsTest {
     }
 
     @Test
-    void aLogHasTheLinesOfTheSecondInWhichItsRunEnded() throws IOException {
+    void aLogHasTheLinesOfTheSecondInWhichItsRunEnded() {
         setPod(
                 "terminated: {startedAt: '%s', finishedAt: '%1$s'}".formatted(START),
                 "a\n+500ms done\n+1s never\n");
 
-        assertThat(log("")).hasContent("a\ndone\n");
+        assertThat(openLog("")).hasContent("a\ndone\n");
     }
 
     @Test
-    void aContainerThatEndedBeforeItsStartHasNoLog() throws IOException {
+    void aContainerThatEndedBeforeItsStartHasNoLog() {
         setPod("terminated: {exitCode: 137, reason: ContainerStatusUnknown}", "a\n");
 
-        assertThatThrownBy(() -> log(""))
+        assertThatThrownBy(() -> openLog(""))
                 .hasMessage("container \"main\" in pod \"web\" is terminated");
     }
 
     @Test
     void aLongLogIsProducedInPieces() throws IOException {
         setPod(RUNNING, "\n".repeat(5000));
-        InputStream log = log("timestamps=true&tailLines=4000");
+        InputStream log = openLog("timestamps=true&tailLines=4000");
 
         int first = log.read(new byte[1 << 20]);
 

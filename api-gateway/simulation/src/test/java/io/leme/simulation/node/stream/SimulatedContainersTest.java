@@ -3,76 +3,39 @@ package io.leme.simulation.node.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.leme.gateway.http.request.Query;
-import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.PodLogOptions;
-import io.leme.simulation.node.stream.shell.Stdio;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SimulatedContainersTest {
-    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-    private static final YAMLMapper YAML = new YAMLMapper();
+class SimulatedContainersTest extends ContainerFixture {
+    private static final String POD =
+            """
+            metadata: {name: web, namespace: default, uid: u, labels: {app: shop}}
+            spec:
+              containers:
+              - name: main
+                image: nginx
+                ports: [{name: http, containerPort: 8080}]
+                env:
+                - {name: APP, valueFrom: {fieldRef: {fieldPath: "metadata.labels['app']"}}}
+                - {name: URL, value: "http://$(APP)/$(OTHER)"}
+            status:
+              containerStatuses:
+              - {name: main, state: {running: {startedAt: "2026-01-01T00:00:00Z"}}}
+            """;
 
-    private Instant now = START;
-    private boolean deleted;
-    private ObjectNode pod =
-            yaml(
-                    """
-                    metadata: {name: web, namespace: default, uid: u, labels: {app: shop}}
-                    spec:
-                      containers:
-                      - name: main
-                        image: nginx
-                        ports: [{name: http, containerPort: 8080}]
-                        env:
-                        - {name: APP, valueFrom: {fieldRef: {fieldPath: "metadata.labels['app']"}}}
-                        - {name: URL, value: "http://$(APP)/$(OTHER)"}
-                    status:
-                      containerStatuses:
-                      - {name: main, state: {running: {startedAt: "2026-01-01T00:00:00Z"}}}
-                    """);
-    private final SimulatedContainers containers = new SimulatedContainers(new OnePod(), () -> now);
-
-    private final class OnePod implements SimulatedPods {
-        @Override
-        public Optional<ObjectNode> find(NamespacedName name) {
-            return deleted ? Optional.empty() : Optional.of(pod);
-        }
-
-        @Override
-        public void annotate(ObjectMeta meta, Map<String, String> annotations) {
-            annotations.forEach(pod.withObject("/metadata/annotations")::put);
-        }
-    }
-
-    private static ObjectNode yaml(String text) {
-        try {
-            return (ObjectNode) YAML.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private void annotate(String topic, String text) {
-        pod = pod.deepCopy();
-        pod.withObject("/metadata/annotations").put("simulation.leme.io/" + topic, text);
+    @BeforeEach
+    void createPod() {
+        pod = yaml(POD);
     }
 
     private void setStatus(String fields) {
@@ -80,17 +43,8 @@ class SimulatedContainersTest {
         pod.withArray("/status/containerStatuses").set(0, yaml("{name: main, " + fields + "}"));
     }
 
-    private InputStream openLog(String query) {
-        return containers.log(pod, "main", PodLogOptions.parse(Query.parse(query), "web"));
-    }
-
     private static String text(InputStream in) throws IOException {
         return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-    }
-
-    private static Stdio stdio(String input, OutputStream out, boolean tty) {
-        return new Stdio(
-                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), out, out, tty);
     }
 
     /// Both outputs, with a slash for each line's end, and then the exit code.

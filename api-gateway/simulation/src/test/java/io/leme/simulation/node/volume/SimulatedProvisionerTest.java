@@ -9,7 +9,6 @@ import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.volume.VolumeControllers;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,11 +120,7 @@ class SimulatedProvisionerTest extends ClusterFixture {
     @Test
     void aRefusedVolumeIsReportedAndCreatedOnceAfterARestart() {
         ControllerContext first = run(SimulatedProvisioner::register);
-        intercept(request -> {
-            if (request.kind().equals(VOLUME)) {
-                throw ApiErrors.serviceUnavailable("down");
-            }
-        });
+        failRequests("down", request -> request.kind().equals(VOLUME));
         create(VOLUME_CLAIM, CLAIM.formatted(""));
         assertThat(events("c")).anyMatch(event -> event.endsWith("\"standard\": down"));
         first.close();
