@@ -33,8 +33,8 @@ record ConnectedClient(
         Top top)
         implements LemeClient {
     /// @throws IllegalArgumentException if TLS files can't be read
-    static LemeClient open(ClientSettings settings, LongSupplier nanoTime) {
-        var context = new ClientContext(settings, nanoTime);
+    static LemeClient open(ClientSettings settings, int requestConnections, LongSupplier nanoTime) {
+        var context = new ClientContext(settings, requestConnections, nanoTime);
         var calls = new UnaryCalls(context, settings.timing().requestTimeout());
         var kv = new GrpcKv(calls);
         return new ConnectedClient(

@@ -156,6 +156,10 @@ public final class LemeClientBuilder {
             throw new IllegalArgumentException(
                     "ETCDCTL_ENDPOINTS is not set; for `leme up`, run: eval \"$(leme env)\"");
         }
+        if (requestConnections < 0) {
+            throw new IllegalArgumentException(
+                    "requestConnections is negative: " + requestConnections);
+        }
         return ConnectedClient.open(
                 new ClientSettings(
                         endpoints,
@@ -167,8 +171,8 @@ public final class LemeClientBuilder {
                         executor,
                         user,
                         observer,
-                        namespace,
-                        requestConnections),
+                        namespace),
+                requestConnections,
                 nanoTime);
     }
 }

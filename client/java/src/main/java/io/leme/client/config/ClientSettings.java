@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param user whose password authenticates the client; null for none
 /// @param observer is notified of all calls; null for none
 /// @param namespace the prefix of all keys in the store; empty for none
-/// @param requestConnections see [io.leme.client.LemeClientBuilder#separateConnections]; 0 if all
-///   calls share one connection
 public record ClientSettings(
         List<Endpoint> endpoints,
         @Nullable TlsMaterial tls,
@@ -28,8 +26,7 @@ public record ClientSettings(
         @Nullable Executor executor,
         @Nullable UserPassword user,
         @Nullable CallObserver observer,
-        ByteSequence namespace,
-        int requestConnections) {
+        ByteSequence namespace) {
     public ClientSettings {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
@@ -38,39 +35,9 @@ public record ClientSettings(
         if (endpoints.stream().distinct().count() != endpoints.size()) {
             throw new IllegalArgumentException("duplicate endpoints: " + endpoints);
         }
-        if (requestConnections < 0) {
-            throw new IllegalArgumentException(
-                    "requestConnections is negative: " + requestConnections);
-        }
         if (watchBufferBytes < 1) {
             throw new IllegalArgumentException("watchBufferBytes is below 1: " + watchBufferBytes);
         }
-    }
-
-    /// Settings with one connection to each member.
-    public ClientSettings(
-            List<Endpoint> endpoints,
-            @Nullable TlsMaterial tls,
-            Timing timing,
-            EndpointPolicy policy,
-            String userAgent,
-            long watchBufferBytes,
-            @Nullable Executor executor,
-            @Nullable UserPassword user,
-            @Nullable CallObserver observer,
-            ByteSequence namespace) {
-        this(
-                endpoints,
-                tls,
-                timing,
-                policy,
-                userAgent,
-                watchBufferBytes,
-                executor,
-                user,
-                observer,
-                namespace,
-                0);
     }
 
     /// Settings without a namespace.

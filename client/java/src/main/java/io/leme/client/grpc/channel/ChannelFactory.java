@@ -84,12 +84,12 @@ final class ChannelFactory implements AutoCloseable {
         }
     }
 
-    EndpointChannel.Lanes lanes(Endpoint endpoint, OpenCalls calls) {
+    EndpointChannel.Lanes lanes(Endpoint endpoint, OpenCalls calls, int requestConnections) {
         Supplier<ManagedChannel> next = () -> channel(endpoint, calls, Lane.REQUESTS);
-        return settings.requestConnections() == 0
+        return requestConnections == 0
                 ? EndpointChannel.Lanes.shared(next.get())
                 : new EndpointChannel.Lanes(
-                        Stream.generate(next).limit(settings.requestConnections()).toList(),
+                        Stream.generate(next).limit(requestConnections).toList(),
                         channel(endpoint, calls, Lane.RANGES),
                         channel(endpoint, calls, Lane.WATCHES));
     }

@@ -27,6 +27,13 @@ public final class ClientContext implements AutoCloseable {
 
     /// @throws IllegalArgumentException if TLS files can't be read
     public ClientContext(ClientSettings settings, LongSupplier nanoTime) {
+        this(settings, 0, nanoTime);
+    }
+
+    /// @param requestConnections see [io.leme.client.LemeClientBuilder#separateConnections]; 0 if
+    ///   all calls share one connection
+    /// @throws IllegalArgumentException if TLS files can't be read
+    public ClientContext(ClientSettings settings, int requestConnections, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.executors = ClientExecutors.start(settings.executor());
         UserPassword user = settings.user();
@@ -35,7 +42,13 @@ public final class ClientContext implements AutoCloseable {
                         ? null
                         : new UserAuthentication(user, settings.timing().requestTimeout());
         try {
-            this.pool = new EndpointPool(settings, executors.timer(), nanoTime, authentication);
+            this.pool =
+                    new EndpointPool(
+                            settings,
+                            requestConnections,
+                            executors.timer(),
+                            nanoTime,
+                            authentication);
         } catch (RuntimeException failure) {
             executors.close();
             throw failure;

@@ -29,6 +29,7 @@ public final class EndpointPool implements AutoCloseable {
     /// @throws IllegalArgumentException if TLS files can't be read
     EndpointPool(
             ClientSettings settings,
+            int requestConnections,
             ScheduledExecutorService timer,
             LongSupplier nanoTime,
             @Nullable UserAuthentication authentication) {
@@ -42,7 +43,7 @@ public final class EndpointPool implements AutoCloseable {
                             members.size(),
                             endpoint,
                             factory.isPlaintext(endpoint),
-                            factory.lanes(endpoint, calls),
+                            factory.lanes(endpoint, calls, requestConnections),
                             calls,
                             nanoTime));
         }

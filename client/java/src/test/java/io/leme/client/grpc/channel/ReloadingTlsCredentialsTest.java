@@ -117,7 +117,7 @@ final class ReloadingTlsCredentialsTest {
                         "test",
                         1,
                         null);
-        return new EndpointPool(settings, timer, System::nanoTime, null);
+        return new EndpointPool(settings, 0, timer, System::nanoTime, null);
     }
 
     /// Leaves the periodic tasks to the test.
