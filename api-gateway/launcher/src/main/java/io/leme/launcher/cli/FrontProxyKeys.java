@@ -22,7 +22,7 @@ record FrontProxyKeys(PkiDirectory keys) {
 
     FrontProxySettings settings() {
         return new FrontProxySettings(
-                UpCommand.keyPair(keys.identity("client", CertificateProfile.client(NAME))),
+                keys.identity("client", CertificateProfile.client(NAME)),
                 keys.authorityCertificate(),
                 List.of(NAME));
     }

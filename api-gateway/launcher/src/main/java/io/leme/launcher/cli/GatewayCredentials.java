@@ -80,9 +80,8 @@ final class GatewayCredentials {
     }
 
     private IdentityFiles generateIdentity() {
-        IdentityFiles files =
+        IdentityFiles identity =
                 keys().identity("server", CertificateProfile.server("leme", serverNames()));
-        IdentityFiles identity = UpCommand.keyPair(files);
         settings.certificateDirectory().ifPresent(directory -> directory.link(identity));
         return identity;
     }

@@ -255,17 +255,16 @@ public final class UpCommand implements CommandRunner.Command {
         return new ServerSettings(
                 new InetSocketAddress(settings.gateway().host(), settings.gatewayPort()),
                 store.access(),
-                keyPair(keys.server()),
+                keys.server(),
                 new TrustSettings(
                         Optional.of(generated.clientAuthorities(signs)),
                         settings.tokens(),
-                        TokenKeyFiles.of(keyPair(keys.serviceAccounts())),
+                        TokenKeyFiles.of(keys.serviceAccounts()),
                         Optional.of(keys.authority()),
                         Optional.of(generated.proxy().settings())),
                 settings.controllers(),
                 settings.api(),
-                KubeletSettings.ofCluster(
-                        () -> keyPair(UpCertificates.kubeletClient(generated.folder()))),
+                KubeletSettings.ofCluster(() -> UpCertificates.kubeletClient(generated.folder())),
                 StorageSettings.of(encryption(settings), settings.gateway().history()),
                 ServingSettings.standardWith(settings.gateway().browsers()),
                 settings.gateway().audit());
@@ -282,10 +281,5 @@ public final class UpCommand implements CommandRunner.Command {
         return given.file().isEmpty() && Files.exists(generated)
                 ? new EncryptionSettings(Optional.of(generated), true)
                 : given;
-    }
-
-    static IdentityFiles keyPair(IdentityFiles files) {
-        Path certificate = files.certificate();
-        return new IdentityFiles(certificate, files.key());
     }
 }

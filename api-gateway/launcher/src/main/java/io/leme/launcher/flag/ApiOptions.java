@@ -112,4 +112,22 @@ final class ApiOptions {
         }
         return BuiltInController.parse(line.list("--controllers"), line.problems());
     }
+
+    /// The same settings with another advertised address and routing.
+    static ApiSettings advertised(
+            ApiSettings api, Optional<String> address, ApiSettings.ServiceRouting routing) {
+        return new ApiSettings(
+                address,
+                api.services(),
+                api.authorization(),
+                api.anonymous(),
+                api.admission(),
+                api.release(),
+                api.tokens(),
+                api.bootstrapTokens(),
+                api.providers(),
+                routing,
+                api.maxRuleAge(),
+                api.activity());
+    }
 }

@@ -42,11 +42,13 @@ final class UpOptions {
             line.problem("--encrypt-secrets and --encryption-provider-config exclude each other");
         }
         MachineSettings machine = MachineSettings.of(line);
+        Optional<String> address = line.optional("--advertise-address");
         var gateway =
                 new UpSettings.Gateway(
                         WorkerOptions.gatewayHost(line),
                         workers.map(each -> WorkerOptions.api(line, api, each))
-                                .orElseGet(() -> advertised(line, api)),
+                                .orElseGet(
+                                        () -> ApiOptions.advertised(api, address, api.routing())),
                         StoreOptions.prefix(line),
                         encryption,
                         line.isOn("--encrypt-secrets"),
@@ -143,22 +145,6 @@ final class UpOptions {
         ApiSettings api =
                 backup ? ApiSettings.ofBackup(routing) : ApiSettings.ofCluster(simulated, routing);
         return api.with(ReleaseOptions.settings(line), activity);
-    }
-
-    private static ApiSettings advertised(CommandLine line, ApiSettings api) {
-        return new ApiSettings(
-                line.optional("--advertise-address"),
-                api.services(),
-                api.authorization(),
-                api.anonymous(),
-                api.admission(),
-                api.release(),
-                api.tokens(),
-                api.bootstrapTokens(),
-                api.providers(),
-                api.routing(),
-                api.maxRuleAge(),
-                api.activity());
     }
 
     /// The flags for the archive, the source and the metrics, which the store checks.

@@ -133,18 +133,7 @@ final class WorkerOptions {
     static ApiSettings api(CommandLine line, ApiSettings api, WorkerSettings workers) {
         boolean endpoints =
                 api.routing().endpoints() || !line.isGiven("--enable-aggregator-routing");
-        return new ApiSettings(
-                Optional.of(workers.address()),
-                api.services(),
-                api.authorization(),
-                api.anonymous(),
-                api.admission(),
-                api.release(),
-                api.tokens(),
-                api.bootstrapTokens(),
-                api.providers(),
-                new ApiSettings.ServiceRouting(endpoints, api.routing().dnsFirst()),
-                api.maxRuleAge(),
-                api.activity());
+        var routing = new ApiSettings.ServiceRouting(endpoints, api.routing().dnsFirst());
+        return ApiOptions.advertised(api, Optional.of(workers.address()), routing);
     }
 }

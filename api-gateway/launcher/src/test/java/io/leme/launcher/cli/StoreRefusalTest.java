@@ -113,22 +113,19 @@ class StoreRefusalTest {
     private Throwable failure(Path authority, Optional<IdentityFiles> identity) throws IOException {
         var access =
                 new StoreAccess(
-                        List.of(url),
-                        Optional.of(authority),
-                        identity.map(UpCommand::keyPair),
-                        StoreAccess.DEFAULT_PREFIX);
+                        List.of(url), Optional.of(authority), identity, StoreAccess.DEFAULT_PREFIX);
         var trust =
                 new TrustSettings(
                         Optional.empty(),
                         Optional.of(missingTokens),
-                        TokenKeyFiles.of(UpCommand.keyPair(keys.serviceAccounts())),
+                        TokenKeyFiles.of(keys.serviceAccounts()),
                         Optional.empty(),
                         Optional.empty());
         var settings =
                 new ServerSettings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         access,
-                        UpCommand.keyPair(keys.server()),
+                        keys.server(),
                         trust,
                         Set.of(),
                         ApiSettings.STANDARD,

@@ -178,7 +178,7 @@ final class StreamingGateway implements AutoCloseable {
         IdentityFiles client = keys.identity("client", CertificateProfile.client("the-gateway"));
         var settings =
                 new KubeletSettings(
-                        Optional.of(() -> new IdentityFiles(client.certificate(), client.key())),
+                        Optional.of(() -> client),
                         Optional.of(keys.authorityCertificate()),
                         List.of("InternalIP"),
                         Duration.ofMinutes(1),

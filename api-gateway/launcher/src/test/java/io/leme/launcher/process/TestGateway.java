@@ -65,7 +65,7 @@ public final class TestGateway implements AutoCloseable {
                                 Optional.empty(),
                                 Optional.empty(),
                                 StoreAccess.DEFAULT_PREFIX),
-                        new IdentityFiles(identity.certificate(), identity.key()),
+                        identity,
                         new TrustSettings(
                                 Optional.of(authority),
                                 Optional.empty(),

@@ -37,7 +37,6 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
         var keys = PkiDirectory.open(folder.resolve("pki"), Clock.systemUTC(), new SecureRandom());
         IdentityFiles own =
                 keys.identity("server", CertificateProfile.server("leme", List.of("127.0.0.1")));
-        var pair = new IdentityFiles(own.certificate(), own.key());
         Path authority = keys.authorityCertificate();
         var server =
                 GatewayServer.start(
@@ -48,11 +47,11 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
                                         Optional.empty(),
                                         Optional.empty(),
                                         StoreAccess.DEFAULT_PREFIX),
-                                pair,
+                                own,
                                 new TrustSettings(
                                         Optional.empty(),
                                         Optional.of(TenantCluster.FOLDER.resolve("tokens.csv")),
-                                        TokenKeyFiles.of(pair),
+                                        TokenKeyFiles.of(own),
                                         Optional.of(authority),
                                         Optional.empty()),
                                 EnumSet.allOf(BuiltInController.class),
