@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -185,20 +184,5 @@ class ListenerTest extends WatcherTestBase {
         } catch (InterruptedException interrupt) {
             Thread.currentThread().interrupt();
         }
-    }
-
-    private static WatchListener onEvents(Consumer<WatchBatch> what) {
-        return new WatchListener() {
-            @Override
-            public void onEvents(WatchBatch batch) {
-                what.accept(batch);
-            }
-
-            @Override
-            public void onCompacted(long compactRevision) {}
-
-            @Override
-            public void onError(StoreException error) {}
-        };
     }
 }

@@ -3,12 +3,9 @@ package io.leme.client;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
-import io.leme.client.watch.WatchBatch;
-import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -68,22 +65,8 @@ class SeparateConnectionsTest extends ClientTestBase {
         client.watches()
                 .watch(
                         WatchRequest.of(KeyRange.single(KEY)).withStartRevision(1),
-                        new WatchListener() {
-                            @Override
-                            public void onEvents(WatchBatch batch) {
-                                events.addAndGet(batch.events().size());
-                            }
-
-                            @Override
-                            public void onCompacted(long revision) {
-                                events.set(-1);
-                            }
-
-                            @Override
-                            public void onError(StoreException error) {
-                                events.set(-1);
-                            }
-                        });
+                        event -> events.incrementAndGet(),
+                        error -> events.set(-1));
         return events;
     }
 }

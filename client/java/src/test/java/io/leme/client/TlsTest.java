@@ -20,7 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,7 @@ final class TlsTest {
 
     @TempDir private Path folder;
     private Certificates authority;
-    private FakeEtcd etcd;
+    @AutoClose private FakeEtcd etcd;
 
     @BeforeEach
     void start() throws IOException {
@@ -46,11 +46,6 @@ final class TlsTest {
                                 .trustManager(authority.authority().toFile())
                                 .clientAuth(TlsServerCredentials.ClientAuth.REQUIRE)
                                 .build());
-    }
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        etcd.close();
     }
 
     private LemeClient client(TlsMaterial material) {

@@ -8,12 +8,10 @@ import io.grpc.Status;
 import io.leme.client.error.StoreException;
 import io.leme.client.fake.RecordedWatch;
 import io.leme.client.watch.WatchBatch;
-import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -266,20 +264,5 @@ class WatchTest extends WatcherTestBase {
         assertThat(seen.next()).isEqualTo("closed");
         assertThatThrownBy(() -> client.watches().watch(ALL_A, seen))
                 .isInstanceOf(StoreException.class);
-    }
-
-    private static WatchListener onEvents(Consumer<WatchBatch> what) {
-        return new WatchListener() {
-            @Override
-            public void onEvents(WatchBatch batch) {
-                what.accept(batch);
-            }
-
-            @Override
-            public void onCompacted(long compactRevision) {}
-
-            @Override
-            public void onError(StoreException error) {}
-        };
     }
 }

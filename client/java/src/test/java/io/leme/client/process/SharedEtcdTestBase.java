@@ -7,14 +7,14 @@ import io.leme.client.kv.KeyRange;
 import io.leme.fixtures.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Starts one etcd for a class. Each test gets a new client, and begins without keys.
 abstract class SharedEtcdTestBase {
-    static EtcdProcess etcd;
+    @AutoClose static EtcdProcess etcd;
 
     final SkippingClock clock = new SkippingClock();
     final LemeClient client = clock.connect(etcd.endpoint());
@@ -28,13 +28,6 @@ abstract class SharedEtcdTestBase {
     void deleteKeysAndCloseClient() {
         try (client) {
             client.kv().delete(KeyRange.all(), DeleteOptions.standard());
-        }
-    }
-
-    @AfterAll
-    static void stopEtcd() throws InterruptedException {
-        if (etcd != null) {
-            etcd.close();
         }
     }
 }
