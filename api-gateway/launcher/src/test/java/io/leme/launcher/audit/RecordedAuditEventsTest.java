@@ -6,21 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,7 +95,7 @@ class RecordedAuditEventsTest {
                                 "--audit-log-mode=batch",
                                 "--audit-log-batch-max-size=10000",
                                 "--audit-log-batch-max-wait=1h");
-                var client = withoutCertificate(gateway)) {
+                var client = RawClient.withoutCertificate(Files.readString(gateway.kubeconfig()))) {
             for (int i = 0; i < STEPS.size(); i++) {
                 send(client, STEPS.get(i), "r" + i);
             }
@@ -107,12 +103,6 @@ class RecordedAuditEventsTest {
         for (String line : Files.readAllLines(log)) {
             EVENTS.add(JSON.readTree(line));
         }
-    }
-
-    private static RawClient withoutCertificate(ConfiguredGateway gateway) throws Exception {
-        Config config = Config.fromKubeconfig(Files.readString(gateway.kubeconfig()));
-        SSLContext tls = SSLUtils.sslContext(null, SSLUtils.trustManagers(config));
-        return new RawClient(gateway.url(), HttpClient.newBuilder().sslContext(tls).build());
     }
 
     /// The user `none` is not audited. It waits until the binding of its group has its effect.

@@ -8,17 +8,13 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
 import io.leme.launcher.process.RawClient;
-import io.leme.store.rpc.SnapshotDownload;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
-import java.net.URI;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +50,7 @@ class BackupTest {
     /// Stands for the webhooks and the kubelet. It is open only while backups are served.
     private static int port;
 
-    private final Closer closer = new Closer();
+    @AutoClose private final Closer closer = new Closer();
 
     @BeforeAll
     static void save() throws Exception {
@@ -70,13 +66,7 @@ class BackupTest {
                 fill(gateway);
             }
             revision = store.client().kv().get(ByteSequence.utf8("a")).revision();
-            var member =
-                    new SnapshotDownload.Member(
-                            URI.create(store.endpoint()),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty());
-            new SnapshotDownload(member).to(backup);
+            store.saveSnapshot(backup);
         }
     }
 
@@ -130,11 +120,6 @@ class BackupTest {
                         .formatted(port));
     }
 
-    @AfterEach
-    void stop() {
-        closer.close();
-    }
-
     @Test
     void nothingInABackupActsAlsoAtALaterStart() throws Exception {
         byte[] before = Files.readAllBytes(backup);
@@ -143,28 +128,25 @@ class BackupTest {
             try (var first = new Closer()) {
                 RawClient client = up(first, data, "--from=" + backup, "--read-only");
 
-                assertThat(send(client, "GET", MAPS, "").body())
+                assertThat(client.get(MAPS).body())
                         .contains("\"orphan\"", "\"resourceVersion\":\"" + revision + "\"");
-                assertThat(send(client, "GET", "/apis/example.com/v1/widgets", "").statusCode())
-                        .isEqualTo(200);
-                assertThat(send(client, "GET", "/apis/example.com/v2/widgets", "").statusCode())
-                        .isEqualTo(404);
-                assertThat(send(client, "DELETE", MAPS + "/orphan", "").body())
+                assertThat(client.get("/apis/example.com/v1/widgets").statusCode()).isEqualTo(200);
+                assertThat(client.get("/apis/example.com/v2/widgets").statusCode()).isEqualTo(404);
+                assertThat(client.sendJson("DELETE", MAPS + "/orphan", "").body())
                         .contains("the gateway is read-only", "403");
-                assertThat(send(client, "GET", LOG, "").body()).contains("connects to no server");
-                assertThat(send(client, "POST", REVIEWS, MAY_DELETE).body())
+                assertThat(client.get(LOG).body()).contains("connects to no server");
+                assertThat(client.sendJson("POST", REVIEWS, MAY_DELETE).body())
                         .contains("\"allowed\":true");
-                assertThat(send(client, "GET", ORPHAN_LOG, "").body())
-                        .contains("\"user\":\"leme-admin\"");
-                assertThat(send(client, "POST", HISTORY + "/comparisons", SINCE_OLDEST).body())
+                assertThat(client.get(ORPHAN_LOG).body()).contains("\"user\":\"leme-admin\"");
+                assertThat(client.sendJson("POST", HISTORY + "/comparisons", SINCE_OLDEST).body())
                         .contains("\"orphan\"");
             }
 
             RawClient client = up(closer, data);
 
-            assertThat(send(client, "POST", MAPS, "{\"metadata\": {\"name\": \"new\"}}").body())
+            assertThat(client.sendJson("POST", MAPS, "{\"metadata\": {\"name\": \"new\"}}").body())
                     .contains("\"resourceVersion\":\"" + (revision + 1) + "\"");
-            assertThat(send(client, "GET", MAPS + "/orphan", "").statusCode()).isEqualTo(200);
+            assertThat(client.get(MAPS + "/orphan").statusCode()).isEqualTo(200);
             webhooks.setSoTimeout(1);
             assertThatThrownBy(webhooks::accept).isInstanceOf(SocketTimeoutException.class);
         }
@@ -184,15 +166,14 @@ class BackupTest {
                         "--call-servers",
                         "--controllers=*");
 
-        assertThat(send(client, "POST", MAPS, "{\"metadata\": {\"name\": \"new\"}}").body())
+        assertThat(client.sendJson("POST", MAPS, "{\"metadata\": {\"name\": \"new\"}}").body())
                 .contains("failed calling webhook");
-        send(
-                client,
+        client.sendJson(
                 "DELETE",
                 "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/all",
                 "");
-        Eventually.assertEventually(() ->
-                assertThat(send(client, "GET", MAPS + "/orphan", "").statusCode()).isEqualTo(404));
+        Eventually.assertEventually(
+                () -> assertThat(client.get(MAPS + "/orphan").statusCode()).isEqualTo(404));
     }
 
     @Test
@@ -205,7 +186,7 @@ class BackupTest {
                         "--call-servers",
                         "--read-only");
 
-        assertThat(send(client, "GET", LOG, "").body()).contains("127.0.0.1:" + port);
+        assertThat(client.get(LOG).body()).contains("127.0.0.1:" + port);
     }
 
     @Test
@@ -221,10 +202,5 @@ class BackupTest {
 
     private static RawClient up(Closer closer, Path data, String... flags) throws Exception {
         return closer.add(new InProcessCluster(data, flags)).client();
-    }
-
-    private static HttpResponse<String> send(
-            RawClient client, String method, String path, String body) throws Exception {
-        return client.send(method, path, body, "Content-Type", "application/json");
     }
 }

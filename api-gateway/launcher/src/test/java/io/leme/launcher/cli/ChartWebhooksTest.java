@@ -8,8 +8,7 @@ import io.leme.launcher.process.RawClient;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,13 +30,8 @@ class ChartWebhooksTest {
             "{openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}";
     private static final String[] EDITOR = {"Impersonate-User", "editor"};
 
-    private final Closer closer = new Closer();
+    @AutoClose private final Closer closer = new Closer();
     private RawClient client;
-
-    @AfterEach
-    void stop() {
-        closer.close();
-    }
 
     @Test
     void theSimulationAnswersUntilAnAdministratorNamesAProgram(@TempDir Path folder)
@@ -214,14 +208,7 @@ class ChartWebhooksTest {
 
     private HttpResponse<String> patch(String path, String json, String... headers)
             throws Exception {
-        return client.send(
-                "PATCH",
-                path,
-                json,
-                Stream.concat(
-                                Stream.of("Content-Type", "application/merge-patch+json"),
-                                Stream.of(headers))
-                        .toArray(String[]::new));
+        return client.sendJson("PATCH", path, json, headers);
     }
 
     private HttpResponse<String> get(String path) throws Exception {

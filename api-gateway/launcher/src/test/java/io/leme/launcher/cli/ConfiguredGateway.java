@@ -1,7 +1,5 @@
 package io.leme.launcher.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.GatewaySettings;
@@ -60,14 +58,12 @@ public final class ConfiguredGateway implements AutoCloseable {
 
     /// Sends JSON as the administrator; the body of a `PATCH` is a merge patch.
     public HttpResponse<String> send(String method, String path, String body) throws Exception {
-        String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
-        return client().send(method, path, body, "Content-Type", type);
+        return client().sendJson(method, path, body);
     }
 
     /// Posts an object, and fails unless it was created.
     public void create(String path, String object) throws Exception {
-        HttpResponse<String> response = send("POST", path, object);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
+        client().create(path, object);
     }
 
     public HttpResponse<String> get(String path) throws Exception {

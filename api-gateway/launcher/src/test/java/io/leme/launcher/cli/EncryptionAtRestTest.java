@@ -14,9 +14,7 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.Samples;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.pki.AtomicFiles;
-import io.leme.store.rpc.SnapshotDownload;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +24,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,14 +42,9 @@ class EncryptionAtRestTest {
 
     private static final String PUBLIC = "Pa5sG1eU6oXi0BkM7tNw2CyH";
 
-    private final Closer closer = new Closer();
+    @AutoClose private final Closer closer = new Closer();
 
     @TempDir Path folder;
-
-    @AfterEach
-    void stop() {
-        closer.close();
-    }
 
     @Test
     void noPlainSecretIsInTheLogTheStateOrASnapshot() throws Exception {
@@ -69,13 +62,7 @@ class EncryptionAtRestTest {
         requireMetrics(gateway);
 
         Path snapshot = folder.resolve("snapshot.db");
-        var member =
-                new SnapshotDownload.Member(
-                        URI.create(store.endpoint()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty());
-        new SnapshotDownload(member).to(snapshot);
+        store.saveSnapshot(snapshot);
         closer.close();
 
         assertThat(filesWith(PUBLIC))

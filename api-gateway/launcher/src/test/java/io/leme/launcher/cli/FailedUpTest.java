@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.fixtures.FreePorts;
+import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
-import io.leme.launcher.flag.UpSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +67,7 @@ class FailedUpTest {
         var data = new UpDataDirectory(folder);
         Files.createFile(data.backupMarker());
 
-        var request = UpSettings.of(UpSettings.commandLine(List.of("--data-dir=" + folder)));
+        var request = ParsedFlags.up("--data-dir=" + folder);
 
         assertThat(request.api().activity().maintains()).isTrue();
         try (var _ = FirstStart.in(data, false)) {

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.x509.ParsedCertificate;
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PkiDirectory;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -52,9 +50,7 @@ class GatewayCredentialsTest {
     @Test
     void theNamesThatAConfiguredCertificateLacksAreFound() throws Exception {
         var profile = CertificateProfile.server("own", List.of("lb.example", "*.api.example"));
-        IdentityFiles files =
-                PkiDirectory.open(folder.resolve("own"), Clock.systemUTC(), new SecureRandom())
-                        .identity("own", profile);
+        IdentityFiles files = KeyFolders.open(folder.resolve("own")).identity("own", profile);
 
         try (var closer = new Closer()) {
             assertThat(GatewayCredentials.prepare(settings(), closer).missingNames(files))

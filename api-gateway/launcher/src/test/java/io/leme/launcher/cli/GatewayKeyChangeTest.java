@@ -8,19 +8,17 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.JsonWebToken;
 import io.leme.fixtures.Promised;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -42,9 +40,8 @@ class GatewayKeyChangeTest {
 
     @Test
     void bothAuthoritiesCountUntilTheOldOneIsDropped() throws Exception {
-        var next = PkiDirectory.open(folder.resolve("next"), Clock.systemUTC(), new SecureRandom());
-        PkiDirectory.open(
-                folder.resolve("next/front-proxy"), Clock.systemUTC(), new SecureRandom());
+        var next = KeyFolders.open(folder.resolve("next"));
+        KeyFolders.open(folder.resolve("next/front-proxy"));
         next.signingKey("service-accounts", CertificateProfile.client("tokens"));
         IdentityFiles server =
                 next.identity("server", CertificateProfile.server("s", List.of("127.0.0.1")));
@@ -124,15 +121,8 @@ class GatewayKeyChangeTest {
 
     private static JsonNode send(RawClient client, String path, String body) {
         try {
-            return new ObjectMapper()
-                    .readTree(
-                            client.send(
-                                            body.isEmpty() ? "GET" : "POST",
-                                            path,
-                                            body,
-                                            "Content-Type",
-                                            "application/json")
-                                    .body());
+            var response = client.sendJson(body.isEmpty() ? "GET" : "POST", path, body);
+            return new ObjectMapper().readTree(response.body());
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }

@@ -43,6 +43,11 @@ public final class InProcessCluster implements AutoCloseable {
         return client;
     }
 
+    /// The body of the response to the administrator.
+    String get(String path) throws Exception {
+        return client.get(path).body();
+    }
+
     @Override
     public void close() {
         closer.close();

@@ -23,8 +23,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JoinRefusalTest {
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/";
 
-    private TestMachine first;
+    @AutoClose private TestMachine first;
     private TestMachine second;
 
     @BeforeAll
@@ -57,11 +57,6 @@ class JoinRefusalTest {
         assertThat(first.votes()).containsExactly(true);
         assertThat(second.data.resolve("cluster")).doesNotExist();
         assertThat(second.data.resolve("pki")).doesNotExist();
-    }
-
-    @AfterAll
-    void stop() {
-        first.close();
     }
 
     private void assertRefused(String message, String invitation, String... flags) {

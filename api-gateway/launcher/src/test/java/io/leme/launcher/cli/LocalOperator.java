@@ -7,16 +7,14 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.leme.common.tls.Identity;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,7 +27,7 @@ final class LocalOperator implements AutoCloseable {
 
     LocalOperator(Path folder) throws Exception {
         Identity identity =
-                PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom())
+                KeyFolders.open(folder)
                         .identity("own", CertificateProfile.server("own", List.of("own.example")))
                         .read();
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.leme.common.cli.CommandLine;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
@@ -17,8 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -60,7 +59,7 @@ class NamedFilesTest {
 
     @BeforeAll
     static void makeKeys() throws Exception {
-        PkiDirectory keys = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
+        PkiDirectory keys = KeyFolders.open(folder);
         keys.identity("a", CertificateProfile.client("a"));
         keys.identity("b", CertificateProfile.client("b"));
         KeyPair edwards = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();

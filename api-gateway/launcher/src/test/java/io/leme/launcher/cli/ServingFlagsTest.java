@@ -10,6 +10,7 @@ import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.tls.Identity;
 import io.leme.fixtures.Promised;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PemFiles;
@@ -24,12 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.PrivateKey;
-import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -233,15 +231,12 @@ class ServingFlagsTest {
     /// The user as JSON, or the code of the refusal.
     private static String whoAmI(RawClient client) throws Exception {
         HttpResponse<String> response =
-                client.send(
+                client.sendJson(
                         "POST",
                         "/apis/authentication.k8s.io/v1/selfsubjectreviews",
                         "{\"apiVersion\":\"authentication.k8s.io/v1\","
                                 + "\"kind\":\"SelfSubjectReview\"}",
-                        Stream.concat(
-                                        Stream.of(AS_BOB),
-                                        Stream.of("Content-Type", "application/json"))
-                                .toArray(String[]::new));
+                        AS_BOB);
         return response.statusCode() == 201
                 ? json(response).at("/status/userInfo").toString()
                 : String.valueOf(response.statusCode());
@@ -252,7 +247,7 @@ class ServingFlagsTest {
     }
 
     private static PkiDirectory keys(String name) {
-        return PkiDirectory.open(folder.resolve(name), Clock.systemUTC(), new SecureRandom());
+        return KeyFolders.open(folder.resolve(name));
     }
 
     private static RawClient client(PkiDirectory keys, String name) throws IOException {

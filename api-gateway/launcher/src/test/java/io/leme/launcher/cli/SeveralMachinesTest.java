@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,13 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SeveralMachinesTest {
     private static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
-    private final Closer closer = new Closer();
+    @AutoClose private final Closer closer = new Closer();
     @TempDir Path folder;
-
-    @AfterEach
-    void stop() {
-        closer.close();
-    }
 
     private TestMachine machine(String name) {
         return closer.add(new TestMachine(folder.resolve(name)));

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class SeveralStoresTest {
     private static final String EVENTS = "/api/v1/namespaces/default/events";
 
     @TempDir static Path folder;
-    private static final Closer CLOSER = new Closer();
+    @AutoClose private static final Closer CLOSER = new Closer();
     private static TestStore main;
     private static TestStore second;
     private static ConfiguredGateway gateway;
@@ -46,11 +46,6 @@ class SeveralStoresTest {
                                 "--etcd-servers-overrides=" + overrides,
                                 "--history-retention=1h",
                                 "--event-ttl=10m"));
-    }
-
-    @AfterAll
-    static void stop() {
-        CLOSER.close();
     }
 
     @Test

@@ -2,11 +2,9 @@ package io.leme.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.pki.PkiDirectory;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,9 +13,7 @@ class SignerKeysTest {
 
     @Test
     void onlyTheGatewayTrustsTheSignerAndAlsoInALaterRunWithoutNodes() throws Exception {
-        Path generated =
-                PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom())
-                        .authorityCertificate();
+        Path generated = KeyFolders.open(folder).authorityCertificate();
         assertThat(SignerKeys.clientAuthorities(folder, generated, false))
                 .hasSameTextualContentAs(generated);
 

@@ -4,10 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.Promised;
-import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.process.RawClient;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +30,7 @@ class SimulationApiTest {
     @ParameterizedTest
     @CsvSource({"--in-memory, false", "--simulation-api, true", "--nodes=0, true"})
     void theGroupIsServedOnlyOnRequest(String flag, boolean served) {
-        var start = UpSettings.of(UpSettings.commandLine(List.of(flag)));
+        var start = ParsedFlags.up(flag);
 
         assertThat(start.simulationApi()).isEqualTo(served);
     }
@@ -42,22 +41,18 @@ class SimulationApiTest {
         try (var cluster = new InProcessCluster(data, "--simulation-api")) {
             RawClient client = cluster.client();
             String bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
-            String[] admin = {"Content-Type", "application/json"};
-            String[] eve = {"Content-Type", "application/json", "Impersonate-User", "eve"};
-            assertThat(client.send("POST", bindings, EVE_IS_ADMIN, admin).statusCode())
-                    .isEqualTo(201);
+            String[] eve = {"Impersonate-User", "eve"};
+            client.create(bindings, EVE_IS_ADMIN);
             Eventually.assertEventually(
                     Promised.RULE_CHANGE,
-                    () ->
-                            assertThat(client.send("GET", "/api/v1/pods", "", eve).statusCode())
-                                    .isEqualTo(200));
+                    () -> assertThat(client.get("/api/v1/pods", eve).statusCode()).isEqualTo(200));
 
-            assertThat(client.send("POST", RULES, RULE, eve).statusCode()).isEqualTo(403);
-            assertThat(client.send("POST", RULES, RULE, admin).statusCode()).isEqualTo(201);
+            assertThat(client.sendJson("POST", RULES, RULE, eve).statusCode()).isEqualTo(403);
+            client.create(RULES, RULE);
 
-            assertThat(client.send("GET", "/api/v1/pods", "", eve).statusCode()).isEqualTo(500);
-            assertThat(client.send("GET", "/readyz", "", eve).statusCode()).isEqualTo(200);
-            assertThat(client.send("GET", "/apis", "", eve).body()).contains("simulation.leme.io");
+            assertThat(client.get("/api/v1/pods", eve).statusCode()).isEqualTo(500);
+            assertThat(client.get("/readyz", eve).statusCode()).isEqualTo(200);
+            assertThat(client.get("/apis", eve).body()).contains("simulation.leme.io");
         }
     }
 }

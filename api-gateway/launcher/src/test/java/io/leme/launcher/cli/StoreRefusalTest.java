@@ -16,7 +16,8 @@ import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.server.StartupException;
-import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.flag.ParsedFlags;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
@@ -26,8 +27,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,18 +56,16 @@ class StoreRefusalTest {
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException, InterruptedException {
         missingTokens = temporary.resolve("missing.csv");
-        folder = keys(temporary.resolve("pki"));
-        PkiDirectory other = keys(temporary.resolve("other"));
+        folder = KeyFolders.open(temporary.resolve("pki"));
+        PkiDirectory other = KeyFolders.open(temporary.resolve("other"));
         stranger =
                 other.identity("gateway", CertificateProfile.client(UpCertificates.GATEWAY_NAME));
         otherAuthority = other.authorityCertificate();
         var settings =
-                UpSettings.of(
-                        UpSettings.commandLine(
-                                List.of(
-                                        "--data-dir=" + temporary.resolve("data"),
-                                        "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
-                                        "--peer-port=" + FreePorts.take())));
+                ParsedFlags.up(
+                        "--data-dir=" + temporary.resolve("data"),
+                        "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
+                        "--peer-port=" + FreePorts.take());
 
         keys = UpCertificates.prepare(folder, settings.host(), /* hasToken= */ true);
         store = EmbeddedStore.start(settings, keys, List.of());
@@ -136,9 +133,5 @@ class StoreRefusalTest {
         try (var gateway = GatewayServer.open(settings, schemas)) {
             return catchThrowable(gateway::serve);
         }
-    }
-
-    private static PkiDirectory keys(Path folder) {
-        return PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
     }
 }

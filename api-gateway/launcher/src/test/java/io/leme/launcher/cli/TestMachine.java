@@ -3,10 +3,10 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.LemeClient;
-import io.leme.client.config.TlsMaterial;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.FreePorts;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.launcher.terminal.TestTerminal;
@@ -73,7 +73,7 @@ final class TestMachine implements AutoCloseable {
             throws Exception {
         try (var client =
                 RawClient.of(kubeconfig.replaceAll("localhost:\\d+", "localhost:" + gatewayPort))) {
-            return client.send(method, path, body, "Content-Type", "application/json");
+            return client.sendJson(method, path, body);
         }
     }
 
@@ -86,14 +86,9 @@ final class TestMachine implements AutoCloseable {
 
     /// @param identity such as `admin` or `operator`
     LemeClient store(String identity) {
-        Path keys = data.resolve("pki");
         return LemeClient.builder()
                 .endpoints("https://localhost:" + clientPort)
-                .tls(
-                        new TlsMaterial(
-                                keys.resolve("ca.crt"),
-                                keys.resolve(identity + ".crt"),
-                                keys.resolve(identity + ".key")))
+                .tls(KeyFolders.tls(data.resolve("pki"), identity))
                 .build();
     }
 

@@ -4,9 +4,12 @@ import io.leme.client.LemeClient;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.rpc.SnapshotDownload;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A store of one member in this process, without TLS and without syncs.
@@ -28,19 +31,19 @@ public final class TestStore implements AutoCloseable {
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=test=" + peer,
                         "--unsafe-no-fsync=true");
-        var start =
-                (StoreSettings.Request.Start)
-                        StoreSettings.parse(
-                                Stream.concat(flags.stream(), Stream.of(moreFlags)).toList(),
-                                Map.of());
-        server =
-                StoreServer.start(
-                        start.settings(),
-                        (reason, cause) -> {
-                            throw new AssertionError(reason, cause);
-                        });
+        server = startMember(Stream.concat(flags.stream(), Stream.of(moreFlags)).toList());
         server.ready().get();
         client = LemeClient.builder().endpoints(endpoint()).build();
+    }
+
+    /// Starts a member with the flags of `leme store`, and returns before it is ready.
+    public static StoreServer startMember(List<String> flags) throws Exception {
+        var start = (StoreSettings.Request.Start) StoreSettings.parse(flags, Map.of());
+        return StoreServer.start(
+                start.settings(),
+                (reason, cause) -> {
+                    throw new AssertionError(reason, cause);
+                });
     }
 
     public String endpoint() {
@@ -50,6 +53,16 @@ public final class TestStore implements AutoCloseable {
     /// Is closed with the store.
     public LemeClient client() {
         return client;
+    }
+
+    void saveSnapshot(Path file) throws Exception {
+        var member =
+                new SnapshotDownload.Member(
+                        URI.create(endpoint()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty());
+        new SnapshotDownload(member).to(file);
     }
 
     @Override

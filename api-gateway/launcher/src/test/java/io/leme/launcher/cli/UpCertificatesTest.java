@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
@@ -11,7 +12,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -82,7 +82,7 @@ class UpCertificatesTest {
     }
 
     private PkiDirectory open() {
-        return PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
+        return KeyFolders.open(folder);
     }
 
     private static List<String> names(IdentityFiles files) throws CertificateParsingException {

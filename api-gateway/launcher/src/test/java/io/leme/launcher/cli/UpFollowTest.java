@@ -7,7 +7,7 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.common.cli.StoreCommands;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
-import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.terminal.TestTerminal;
 import io.leme.store.archive.bucket.FolderBucket;
@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("server")
 final class UpFollowTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
-    private static final String[] JSON = {"Content-Type", "application/json"};
 
     @TempDir private Path folder;
 
@@ -47,7 +46,7 @@ final class UpFollowTest {
             try (var view = new InProcessCluster(data, follow, archive)) {
                 awaitTimelines(1);
                 putMap(source, "map", "green", "kubectl-edit");
-                Eventually.assertEventually(() -> assertThat(get(view, MAPS)).contains("green"));
+                Eventually.assertEventually(() -> assertThat(view.get(MAPS)).contains("green"));
                 assertThat(terminal.output("log cm/map"))
                         .containsSubsequence(
                                 "5.0  Modified",
@@ -56,25 +55,23 @@ final class UpFollowTest {
                                 "--:--:--  2.0  Added",
                                 "(helm)");
                 assertThat(terminal.output("get cm/map --at 2 -o json")).contains("red");
-                assertThat(view.client().send("DELETE", MAPS + "/map", "", JSON).body())
+                assertThat(view.client().sendJson("DELETE", MAPS + "/map", "").body())
                         .contains("Forbidden", "the gateway is read-only");
-                assertThat(get(view, "/api/v1/namespaces/default/pods/web/log"))
+                assertThat(view.get("/api/v1/namespaces/default/pods/web/log"))
                         .contains("connects to no server");
-                String withoutUser =
-                        Files.readString(data.resolve("kubeconfig"))
-                                .replaceAll("client-(certificate|key)", "unused-$1");
-                try (var anonymous = RawClient.of(withoutUser)) {
-                    assertThat(anonymous.send("GET", MAPS, "", JSON).statusCode()).isEqualTo(401);
+                String kubeconfig = Files.readString(data.resolve("kubeconfig"));
+                try (var anonymous = RawClient.withoutCertificate(kubeconfig)) {
+                    assertThat(anonymous.get(MAPS).statusCode()).isEqualTo(401);
                 }
             }
         }
         assertThatThrownBy(() -> new InProcessCluster(data))
                 .hasMessageContaining("start it with --follow=http://127.0.0.1:" + port);
         try (var view = new InProcessCluster(data, follow, archive, "--follow-accept-any-source")) {
-            assertThat(get(view, "/readyz")).isEqualTo("ok");
-            assertThat(view.client().send("GET", MAPS, "", JSON).headers().allValues("Warning"))
+            assertThat(view.get("/readyz")).isEqualTo("ok");
+            assertThat(view.client().get(MAPS).headers().allValues("Warning"))
                     .anyMatch(warning -> warning.contains("behind its source"));
-            assertThat(get(view, MAPS)).contains("green");
+            assertThat(view.get(MAPS)).contains("green");
             replaceSource(view, port);
         }
         assertThat(snapshot("verify", archive)).isZero();
@@ -84,8 +81,8 @@ final class UpFollowTest {
         assertThatThrownBy(() -> new InProcessCluster(restored, follow))
                 .hasMessageContaining("holds other data");
         try (var cluster = new InProcessCluster(restored)) {
-            assertThat(get(cluster, MAPS)).contains("green");
-            assertThat(cluster.client().send("DELETE", MAPS + "/map", "", JSON).statusCode())
+            assertThat(cluster.get(MAPS)).contains("green");
+            assertThat(cluster.client().sendJson("DELETE", MAPS + "/map", "").statusCode())
                     .isEqualTo(200);
         }
     }
@@ -106,7 +103,7 @@ final class UpFollowTest {
             putMap(source, "other", "blue", "helm");
             assertThat(events.toList()).singleElement().asString().contains("Expired");
             Eventually.assertEventually(() ->
-                    assertThat(get(view, MAPS + "?resourceVersion=0"))
+                    assertThat(view.get(MAPS + "?resourceVersion=0"))
                             .contains("blue")
                             .doesNotContain("green"));
             awaitTimelines(2);
@@ -126,8 +123,7 @@ final class UpFollowTest {
         "--follow-user=root, --follow-user needs --follow"
     })
     void contradictingFlagsAreRefused(String flags, String problem) {
-        assertThatThrownBy(() -> UpSettings.of(UpSettings.commandLine(List.of(flags.split(" ")))))
-                .hasMessageContaining(problem);
+        assertThatThrownBy(() -> ParsedFlags.up(flags.split(" "))).hasMessageContaining(problem);
     }
 
     private TestStore source(String name, int port) throws Exception {
@@ -144,10 +140,6 @@ final class UpFollowTest {
 
     private static int snapshot(String... words) {
         return SnapshotCommands.run(StoreCommands.SNAPSHOT, List.of(words));
-    }
-
-    private static String get(InProcessCluster cluster, String path) throws Exception {
-        return cluster.client().send("GET", path, "", JSON).body();
     }
 
     private static void putMap(TestStore store, String name, String color, String manager) {

@@ -36,7 +36,7 @@ final class UpFromArchiveTest {
         String at = "--at=" + archiveTwoObjects(data, archive);
 
         try (var copy = new InProcessCluster(folder.resolve("copy"), "--from=" + archive, at)) {
-            assertThat(list(copy.client())).contains("earlier").doesNotContain("later");
+            assertThat(copy.get(MAPS)).contains("earlier").doesNotContain("later");
         }
 
         // The second restore must not reuse the revisions of the first.
@@ -47,11 +47,10 @@ final class UpFromArchiveTest {
             assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isZero();
             try (var restored = new InProcessCluster(data)) {
                 create(restored.client(), "afterwards");
-                String maps = list(restored.client());
+                String maps = restored.get(MAPS);
                 assertThat(maps).contains("earlier", "afterwards").doesNotContain("later");
                 String watch = MAPS + "?watch=1&timeoutSeconds=60&resourceVersion=" + seen;
-                assertThat(restored.client().send("GET", watch, "", "Accept", "*/*").body())
-                        .contains("Expired");
+                assertThat(restored.get(watch)).contains("Expired");
                 seen = YamlDocument.strict(maps).at("/metadata/resourceVersion").asText();
             }
         }
@@ -94,12 +93,6 @@ final class UpFromArchiveTest {
     }
 
     private static void create(RawClient client, String name) throws Exception {
-        String body = "{\"metadata\": {\"name\": \"%s\"}}".formatted(name);
-        assertThat(client.send("POST", MAPS, body, "Content-Type", "application/json").statusCode())
-                .isEqualTo(201);
-    }
-
-    private static String list(RawClient client) throws Exception {
-        return client.send("GET", MAPS, "", "Accept", "application/json").body();
+        client.create(MAPS, "{\"metadata\": {\"name\": \"%s\"}}".formatted(name));
     }
 }

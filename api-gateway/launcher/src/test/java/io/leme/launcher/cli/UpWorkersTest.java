@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.fixtures.Promised;
-import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.flag.ParsedFlags;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.codec.syntax.YamlDocument;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.pki.SampleRequest;
 import java.io.ByteArrayOutputStream;
 import java.net.http.HttpResponse;
@@ -19,8 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -93,9 +91,7 @@ final class UpWorkersTest {
                         "Impersonate-Group",
                         "system:nodes");
         withoutCertificate =
-                RawClient.of(
-                        Files.readString(folder.resolve("kubeconfig"))
-                                .replaceAll(".*client-(certificate|key)-data.*\n", ""));
+                RawClient.withoutCertificate(Files.readString(folder.resolve("kubeconfig")));
         admin.expect(
                 201,
                 "POST",
@@ -220,9 +216,7 @@ final class UpWorkersTest {
                 """);
         assertEventually(() -> bearer(storedToken()).get("/api"));
         String old = storedToken();
-        IdentityFiles next =
-                UpCertificates.serviceAccounts(
-                        PkiDirectory.open(other, Clock.systemUTC(), new SecureRandom()));
+        IdentityFiles next = UpCertificates.serviceAccounts(KeyFolders.open(other));
 
         for (Path file : List.of(next.key(), next.certificate())) {
             Files.move(
@@ -254,11 +248,7 @@ final class UpWorkersTest {
         new InProcessCluster(data, "--nodes=1").close();
         assertThatThrownBy(() -> start(data)).hasMessageContaining("has simulated nodes");
         try (var plain = new InProcessCluster(data)) {
-            assertThat(
-                            new Requester(plain.client())
-                                    .send("GET", NODES + "/node-1/proxy/healthz", "")
-                                    .body())
-                    .contains("runs without --nodes");
+            assertThat(plain.get(NODES + "/node-1/proxy/healthz")).contains("runs without --nodes");
         }
         new InProcessCluster(data, "--nodes=0").close();
 
@@ -271,7 +261,7 @@ final class UpWorkersTest {
         }
         assertThatThrownBy(() -> new InProcessCluster(data, "--nodes=1"))
                 .hasMessageContaining("has run with --workers");
-        assertThat(UpSettings.of(UpSettings.commandLine(List.of("--data-dir=" + data))).notices())
+        assertThat(ParsedFlags.up("--data-dir=" + data).notices())
                 .anyMatch(notice -> notice.contains("no pod is scheduled"));
     }
 

@@ -36,15 +36,15 @@ final class WorkersRestartTest {
 
         try (var again = new InProcessCluster(data)) {
             assertRange(again, "a", "10.7.0.0/24");
-            assertThat(get(again, sets)).doesNotContain("coredns");
+            assertThat(again.get(sets)).doesNotContain("coredns");
         }
 
         // As in a directory of release 0.4.
         Files.delete(data.resolve("cluster/flags.json"));
         try (var upgraded = new InProcessCluster(data, "--workers", LOOPBACK)) {
             assertRange(upgraded, "b", "10.7.1.0/24");
-            assertEventually(() -> assertThat(get(upgraded, sets)).contains("coredns"));
-            assertThat(get(upgraded, "/apis/apps/v1/daemonsets"))
+            assertEventually(() -> assertThat(upgraded.get(sets)).contains("coredns"));
+            assertThat(upgraded.get("/apis/apps/v1/daemonsets"))
                     .contains("images.test/k/kube-proxy");
             assertThat(data.resolve("cluster/flags.json")).content().contains("\"images.test/k\"");
         }
@@ -104,16 +104,7 @@ final class WorkersRestartTest {
 
     private static void assertRange(InProcessCluster cluster, String node, String range)
             throws Exception {
-        String body = "{\"metadata\":{\"name\":\"" + node + "\"}}";
-        assertThat(
-                        cluster.client()
-                                .send("POST", NODES, body, "Content-Type", "application/json")
-                                .statusCode())
-                .isEqualTo(201);
-        assertEventually(() -> assertThat(get(cluster, NODES + "/" + node)).contains(range));
-    }
-
-    private static String get(InProcessCluster cluster, String path) throws Exception {
-        return cluster.client().send("GET", path, "", "Accept", "*/*").body();
+        cluster.client().create(NODES, "{\"metadata\":{\"name\":\"" + node + "\"}}");
+        assertEventually(() -> assertThat(cluster.get(NODES + "/" + node)).contains(range));
     }
 }

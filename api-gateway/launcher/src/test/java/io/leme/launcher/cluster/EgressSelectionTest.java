@@ -11,7 +11,7 @@ import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cli.NamedFiles;
-import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,15 +47,10 @@ class EgressSelectionTest {
     private static final String DEFAULT = "/api/v1/namespaces/default/";
 
     @TempDir Path folder;
-    private final Closer closer = new Closer();
+    @AutoClose private final Closer closer = new Closer();
     private final Map<String, Integer> ports = new HashMap<>();
     private HttpClient http;
     private String url;
-
-    @AfterEach
-    void stop() {
-        closer.close();
-    }
 
     @Test
     void eachCallerUsesTheSelectionThatKubeApiserverUses() throws Exception {
@@ -97,23 +92,18 @@ class EgressSelectionTest {
 
     private void start(PkiDirectory keys, Path egress) throws Exception {
         var flags =
-                GatewaySettings.of(
-                        GatewaySettings.commandLine(
-                                List.of(
-                                        "--etcd-servers="
-                                                + closer.add(EtcdProcess.start(folder)).endpoint(),
-                                        "--egress-selector-config-file=" + egress,
-                                        "--disable-admission-plugins=ServiceAccount",
-                                        "--authorization-mode=RBAC,Webhook",
-                                        "--authorization-webhook-config-file="
-                                                + kubeconfig("authz"),
-                                        "--authentication-token-webhook-config-file="
-                                                + kubeconfig("authn"),
-                                        "--authentication-config=" + issuers(),
-                                        "--audit-webhook-config-file=" + kubeconfig("audit"),
-                                        "--audit-webhook-mode=blocking",
-                                        "--audit-webhook-initial-backoff=1ms",
-                                        "--audit-policy-file=" + policy())));
+                ParsedFlags.gateway(
+                        "--etcd-servers=" + closer.add(EtcdProcess.start(folder)).endpoint(),
+                        "--egress-selector-config-file=" + egress,
+                        "--disable-admission-plugins=ServiceAccount",
+                        "--authorization-mode=RBAC,Webhook",
+                        "--authorization-webhook-config-file=" + kubeconfig("authz"),
+                        "--authentication-token-webhook-config-file=" + kubeconfig("authn"),
+                        "--authentication-config=" + issuers(),
+                        "--audit-webhook-config-file=" + kubeconfig("audit"),
+                        "--audit-webhook-mode=blocking",
+                        "--audit-webhook-initial-backoff=1ms",
+                        "--audit-policy-file=" + policy());
         NamedFiles.check(flags);
         IdentityFiles own =
                 keys.identity("own", CertificateProfile.server("a", List.of("127.0.0.1")));

@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,12 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class EgressTunnelTest extends StreamingFixture {
     private static final Duration PATIENT = Duration.ofMinutes(1);
 
-    private final Closer closer = new Closer();
-
-    @AfterEach
-    void closeProxies() {
-        closer.close();
-    }
+    @AutoClose private final Closer closer = new Closer();
 
     @ParameterizedTest
     @EnumSource(Kind.class)

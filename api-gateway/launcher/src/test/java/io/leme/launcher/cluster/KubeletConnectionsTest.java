@@ -4,11 +4,9 @@ import static io.leme.fixtures.Eventually.eventually;
 import static io.leme.launcher.cluster.StreamingGateway.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.machinery.pki.PkiDirectory;
+import io.leme.launcher.process.KeyFolders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,8 +45,7 @@ class KubeletConnectionsTest extends StreamingFixture {
 
     @Test
     void aKubeletOfAnotherAuthorityIsRefusedUnlessTheClientWaivesTheCheck() throws Exception {
-        var keys =
-                PkiDirectory.open(folder.resolve("other"), Clock.systemUTC(), new SecureRandom());
+        var keys = KeyFolders.open(folder.resolve("other"));
         try (var other = new KubeletMock(keys)) {
             createNode("other", other.port(), "");
             gateway.createPod("other", "other", "{}");

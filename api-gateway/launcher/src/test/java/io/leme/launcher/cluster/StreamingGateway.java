@@ -43,6 +43,7 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.telemetry.RequestMetrics;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
@@ -68,7 +69,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -113,7 +113,7 @@ final class StreamingGateway implements AutoCloseable {
     StreamingGateway(Path folder, Optional<EgressProxy> egress) throws Exception {
         this.egress = egress;
         this.folder = folder;
-        this.keys = PkiDirectory.open(folder.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+        this.keys = KeyFolders.open(folder.resolve("pki"));
         var store = new HeapKeySpace();
         this.catalog =
                 BuiltInKinds.catalog(

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,13 +48,6 @@ class AccessOptionsTest {
     /// @param first `@` in it stands for a file
     private ApiSettings parse(String first, String second) throws IOException {
         String file = Files.writeString(folder.resolve("file"), "").toString();
-        var request =
-                GatewaySettings.of(
-                        GatewaySettings.commandLine(
-                                List.of(
-                                        "--etcd-servers=http://127.0.0.1:1",
-                                        first.replace("@", file),
-                                        second)));
-        return request.api();
+        return ParsedFlags.gatewayWithStore(first.replace("@", file), second).api();
     }
 }

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -101,7 +100,6 @@ class AuditOptionsTest {
     }
 
     private static GatewaySettings parse(String flags) {
-        List<String> arguments = List.of(("--etcd-servers=http://127.0.0.1:1 " + flags).split(" "));
-        return GatewaySettings.of(GatewaySettings.commandLine(arguments));
+        return ParsedFlags.gatewayWithStore(flags.split(" "));
     }
 }

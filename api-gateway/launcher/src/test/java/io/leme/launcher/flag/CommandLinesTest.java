@@ -1,5 +1,6 @@
 package io.leme.launcher.flag;
 
+import static io.leme.launcher.flag.ParsedFlags.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -120,11 +121,7 @@ class CommandLinesTest {
             })
     void aListWithoutTheControllersOfNodesLeavesThemOn(
             String words, boolean podGc, boolean scheduler) {
-        var chosen =
-                UpSettings.of(
-                                UpSettings.commandLine(
-                                        List.of("--nodes=1", "--controllers=" + words)))
-                        .controllers();
+        var chosen = ParsedFlags.up("--nodes=1", "--controllers=" + words).controllers();
 
         assertThat(chosen.contains(BuiltInController.POD_GARBAGE)).isEqualTo(podGc);
         assertThat(chosen.contains(BuiltInController.SCHEDULER)).isEqualTo(scheduler);
@@ -145,40 +142,31 @@ class CommandLinesTest {
 
     @Test
     void everythingOfUpIsInOneDirectory() {
-        var start = UpSettings.of(UpSettings.commandLine(List.of("--data-dir=/a/b/../c")));
-        var other = UpSettings.of(UpSettings.commandLine(List.of()));
+        var start = ParsedFlags.up("--data-dir=/a/b/../c");
+        var other = ParsedFlags.up();
 
         assertThat(start.data().store()).isEqualTo(Path.of("/a/c/store"));
         assertThat(start.dataDirectoryGiven()).isTrue();
         assertThat(other.dataDirectoryGiven()).isFalse();
         assertThat(other.data()).isEqualTo(UpDataDirectory.of(env()));
-        assertThatThrownBy(() -> UpSettings.of(UpSettings.commandLine(List.of("--client-port=-1"))))
+        assertThatThrownBy(() -> ParsedFlags.up("--client-port=-1"))
                 .hasMessage("--client-port: -1 is not a port");
         assertThatThrownBy(() -> env("x").check()).hasMessage("'x' is not a valid flag");
     }
 
     @Test
     void aServerForTestsHasNoDirectoryOfItsOwn() {
-        var start =
-                UpSettings.of(
-                        UpSettings.commandLine(
-                                List.of("--in-memory", "--exit-on-stdin-close=false")));
+        var start = ParsedFlags.up("--in-memory", "--exit-on-stdin-close=false");
 
         assertThat(start.inMemory()).isTrue();
         assertThat(start.exitsWithInput()).isFalse();
-        assertThatThrownBy(() ->
-                        UpSettings.of(
-                                UpSettings.commandLine(List.of("--in-memory", "--data-dir=a"))))
+        assertThatThrownBy(() -> ParsedFlags.up("--in-memory", "--data-dir=a"))
                 .hasMessage("--in-memory and --data-dir exclude each other");
-        assertThatThrownBy(() -> UpSettings.of(UpSettings.commandLine(List.of("--in-memory=yes"))))
+        assertThatThrownBy(() -> ParsedFlags.up("--in-memory=yes"))
                 .hasMessage("--in-memory: yes is neither true nor false");
     }
 
     private static CommandLine env(String... arguments) {
         return CommandLine.parse(GatewayCommands.ENV, List.of(arguments));
-    }
-
-    private static GatewaySettings gateway(String... arguments) {
-        return GatewaySettings.of(GatewaySettings.commandLine(List.of(arguments)));
     }
 }

@@ -56,9 +56,7 @@ class GatewayManifestTest {
     /// A gateway that is killed loses the audit events that it has not yet sent.
     @Test
     void kubernetesAndSystemdWaitForTheLongestStop() throws IOException {
-        GatewaySettings settings =
-                GatewaySettings.of(
-                        GatewaySettings.commandLine(List.of("--etcd-servers=http://127.0.0.1:1")));
+        GatewaySettings settings = ParsedFlags.gateway("--etcd-servers=http://127.0.0.1:1");
         long longest =
                 settings.serving().shutdown().longest().plus(ShutdownTimeout.LIMIT).toSeconds();
 

@@ -1,5 +1,6 @@
 package io.leme.launcher.flag;
 
+import static io.leme.launcher.flag.ParsedFlags.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -257,7 +258,7 @@ class GatewayOptionsTest {
     }
 
     private static ApiSettings upApi(String... flags) {
-        return UpSettings.of(UpSettings.commandLine(List.of(flags))).api();
+        return ParsedFlags.up(flags).api();
     }
 
     @Test
@@ -381,9 +382,5 @@ class GatewayOptionsTest {
                                 .contains("--peer-advertise-port"))
                 .anySatisfy(
                         notice -> assertThat(notice).startsWith("No effect of --max-connection"));
-    }
-
-    private static GatewaySettings gateway(String... arguments) {
-        return GatewaySettings.of(GatewaySettings.commandLine(List.of(arguments)));
     }
 }

@@ -7,9 +7,8 @@ import io.leme.fixtures.SourceTree;
 import io.leme.launcher.command.GatewayCommands;
 import io.leme.launcher.flag.UnsupportedOptions.Treatment;
 import io.leme.launcher.flag.UnsupportedOptions.UnsupportedOption;
+import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -34,18 +33,14 @@ class GatewayPageTest {
 
     /// The names are those of kube-apiserver 1.37.
     @Test
-    void everyOptionOfKubeApiserverIsKnown() throws IOException {
+    void everyOptionOfKubeApiserverIsKnown() {
         var others = new UnsupportedOptions();
-        try (InputStream names =
-                GatewayPageTest.class.getResourceAsStream("kube-apiserver-flags.txt")) {
-            assertThat(new String(names.readAllBytes(), StandardCharsets.UTF_8).lines())
-                    .hasSizeGreaterThan(100)
-                    .allMatch(name ->
-                            GatewayCommands.GATEWAY.flags().stream()
-                                            .anyMatch(
-                                                    option -> option.names().contains("--" + name))
-                                    ^ others.find("--" + name).isPresent());
-        }
+        assertThat(BundledText.read(GatewayPageTest.class, "kube-apiserver-flags.txt").lines())
+                .hasSizeGreaterThan(100)
+                .allMatch(name ->
+                        GatewayCommands.GATEWAY.flags().stream()
+                                        .anyMatch(option -> option.names().contains("--" + name))
+                                ^ others.find("--" + name).isPresent());
     }
 
     private static String row(FlagSpec option) {

@@ -1,5 +1,6 @@
 package io.leme.launcher.flag;
 
+import static io.leme.launcher.flag.ParsedFlags.gatewayWithStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +16,6 @@ import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +26,7 @@ class RequestOptionsTest {
     @Test
     void cipherSuitesHaveGosNamesAndBrokenOnesAreNotOffered() {
         GatewaySettings settings =
-                parse(
+                gatewayWithStore(
                         "--tls-cipher-suites=TLS_RSA_WITH_3DES_EDE_CBC_SHA,"
                                 + "TLS_RSA_WITH_AES_128_GCM_SHA256,TLS_AES_128_GCM_SHA256,"
                                 + "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305,"
@@ -43,7 +43,7 @@ class RequestOptionsTest {
     @Test
     void theSuitesDontMatterForTls13() {
         assertThat(
-                        parse(
+                        gatewayWithStore(
                                         "--tls-min-version=VersionTLS13",
                                         "--tls-cipher-suites=TLS_AES_128_GCM_SHA256",
                                         "--tls-curve-preferences=23,4588")
@@ -62,7 +62,12 @@ class RequestOptionsTest {
         Path file = Files.createFile(folder.resolve("both.pem"));
 
         assertThat(
-                        parse("--tls-sni-cert-key=" + file + "," + file + ":*.a.test, ::1")
+                        gatewayWithStore(
+                                        "--tls-sni-cert-key="
+                                                + file
+                                                + ","
+                                                + file
+                                                + ":*.a.test, ::1")
                                 .serving()
                                 .connections()
                                 .sniCertificates())
@@ -74,21 +79,22 @@ class RequestOptionsTest {
     @Test
     void theLimitOfStreamsAndTheGracePeriodReachTheSettings() {
         ServingSettings serving =
-                parse("--http2-max-streams-per-connection=7", "--livez-grace-period=2m").serving();
+                gatewayWithStore("--http2-max-streams-per-connection=7", "--livez-grace-period=2m")
+                        .serving();
         assertThat(serving.connections().maxStreams()).isEqualTo(7);
         assertThat(serving.livezGracePeriod()).hasMinutes(2);
     }
 
     @Test
     void withoutAnAuthorityNoProxyIsBelieved() {
-        GatewaySettings settings = parse("--requestheader-username-headers=X-User");
+        GatewaySettings settings = gatewayWithStore("--requestheader-username-headers=X-User");
         assertThat(settings.frontProxy()).isEmpty();
         assertThat(settings.notices()).singleElement().asString().contains("no proxy is trusted");
     }
 
     @Test
     void theDefaultsAreThoseOfTheSettings() {
-        ServingSettings serving = parse().serving();
+        ServingSettings serving = gatewayWithStore().serving();
         assertThat(serving.connections()).isEqualTo(ConnectionSettings.STANDARD);
         assertThat(serving.limits()).isEqualTo(RequestLimits.STANDARD);
     }
@@ -123,14 +129,8 @@ class RequestOptionsTest {
                     --requestheader-uid-headers=X-Uid | lacks X-Remote-Uid
                     """)
     void aWrongValueIsRefusedWithItsFlag(String flags, String reason) {
-        assertThatThrownBy(() -> parse(flags.split(" ")))
+        assertThatThrownBy(() -> gatewayWithStore(flags.split(" ")))
                 .isInstanceOf(UsageException.class)
                 .hasMessageContainingAll(flags.substring(0, flags.indexOf('=')), reason);
-    }
-
-    private static GatewaySettings parse(String... flags) {
-        List<String> arguments = new ArrayList<>(List.of(flags));
-        arguments.add("--etcd-servers=http://127.0.0.1:1");
-        return GatewaySettings.of(GatewaySettings.commandLine(arguments));
     }
 }

@@ -15,7 +15,7 @@ class ServiceRoutingTest {
         "--resolve-services-by-dns,false,true"
     })
     void bothCommandsTakeTheFlags(String flag, boolean endpoints, boolean dnsFirst) {
-        var up = UpSettings.of(UpSettings.commandLine(List.of(flag)));
+        var up = ParsedFlags.up(flag);
         var line = GatewaySettings.commandLine(List.of(flag));
 
         assertThat(ApiOptions.settings(line).routing())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.simulation.config.NetworkSettings;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,7 +38,7 @@ class SimulatedNetworkOptionsTest {
     }
 
     private static NetworkSettings network(String line) {
-        var start = UpSettings.of(UpSettings.commandLine(List.of(line.split(" "))));
+        var start = ParsedFlags.up(line.split(" "));
         return start.cluster().orElseThrow().network();
     }
 }

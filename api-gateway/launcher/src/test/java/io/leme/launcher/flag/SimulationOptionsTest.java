@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +35,6 @@ class SimulationOptionsTest {
     }
 
     private static Optional<SimulationSettings> cluster(String... words) {
-        return UpSettings.of(UpSettings.commandLine(List.of(words))).cluster();
+        return ParsedFlags.up(words).cluster();
     }
 }

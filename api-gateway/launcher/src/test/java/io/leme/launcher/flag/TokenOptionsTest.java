@@ -1,10 +1,10 @@
 package io.leme.launcher.flag;
 
+import static io.leme.launcher.flag.ParsedFlags.gatewayWithStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -24,23 +24,18 @@ class TokenOptionsTest {
 
     @Test
     void tokensOutlastALimitOnlyIfThatIsAskedFor() {
-        assertThat(parse().api().tokens().extendExpiration()).isTrue();
+        assertThat(gatewayWithStore().api().tokens().extendExpiration()).isTrue();
 
-        GatewaySettings limited = parse(LIMIT + "2h");
+        GatewaySettings limited = gatewayWithStore(LIMIT + "2h");
         assertThat(limited.api().tokens().extendExpiration()).isFalse();
         assertThat(limited.notices()).singleElement().asString().contains(EXTEND);
 
-        assertThat(parse(LIMIT + "2h", EXTEND).api().tokens().extendExpiration()).isTrue();
-        assertThat(parse(LIMIT + "2h", EXTEND + "=false").notices()).isEmpty();
+        assertThat(gatewayWithStore(LIMIT + "2h", EXTEND).api().tokens().extendExpiration())
+                .isTrue();
+        assertThat(gatewayWithStore(LIMIT + "2h", EXTEND + "=false").notices()).isEmpty();
     }
 
     private static Optional<Duration> maxLifetime(String value) {
-        return parse(LIMIT + value).api().tokens().maxLifetime();
-    }
-
-    private static GatewaySettings parse(String... flags) {
-        List<String> arguments = new ArrayList<>(List.of(flags));
-        arguments.add("--etcd-servers=http://127.0.0.1:1");
-        return GatewaySettings.of(GatewaySettings.commandLine(arguments));
+        return gatewayWithStore(LIMIT + value).api().tokens().maxLifetime();
     }
 }

@@ -78,6 +78,6 @@ class WorkerOptionsTest {
     }
 
     private static UpSettings settings(String line) {
-        return UpSettings.of(UpSettings.commandLine(List.of(line.split(" "))));
+        return ParsedFlags.up(line.split(" "));
     }
 }

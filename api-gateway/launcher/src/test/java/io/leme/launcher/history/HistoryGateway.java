@@ -79,10 +79,7 @@ final class HistoryGateway implements AutoCloseable {
                                 "--audit-policy-file="
                                         + Files.writeString(folder.resolve("policy.yaml"), POLICY),
                                 "--audit-log-path=" + auditLog));
-        String withoutCertificate =
-                Files.readString(gateway.kubeconfig())
-                        .replaceAll("client-(certificate|key)", "x-$1");
-        stranger = closer.add(RawClient.of(withoutCertificate));
+        stranger = closer.add(RawClient.withoutCertificate(Files.readString(gateway.kubeconfig())));
         firstRevision = get("", GROUP + "/moments/now").path("revision").asLong();
     }
 
@@ -110,14 +107,12 @@ final class HistoryGateway implements AutoCloseable {
     HttpResponse<String> send(
             String user, String method, String path, String body, String... headers)
             throws Exception {
-        String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
-        List<String> all = new ArrayList<>(List.of("Content-Type", type));
-        all.addAll(List.of(headers));
+        List<String> all = new ArrayList<>(List.of(headers));
         if (!user.isEmpty()) {
             all.addAll(List.of("Impersonate-User", user));
         }
         return gateway.client()
-                .send(method, path, body.replace('\'', '"'), all.toArray(String[]::new));
+                .sendJson(method, path, body.replace('\'', '"'), all.toArray(String[]::new));
     }
 
     /// A get by [#DEPUTY] as another user.

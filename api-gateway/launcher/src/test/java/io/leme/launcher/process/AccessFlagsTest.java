@@ -7,8 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.fixtures.Programs;
 import io.leme.fixtures.Promised;
 import io.leme.launcher.flag.GatewaySettings;
-import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.ProviderServer;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,7 +14,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,13 +59,7 @@ class AccessFlagsTest {
                         "--authorization-webhook-config-file=" + kubeconfig);
         var request = GatewaySettings.of(GatewaySettings.commandLine(flags));
         gateway = TestGateway.start(folder, 0, request.api());
-        client =
-                HttpClient.newBuilder()
-                        .sslContext(
-                                ClientTls.trusting(
-                                        PemFiles.certificates(gateway.authority()),
-                                        Optional.empty()))
-                        .build();
+        client = RawClient.withoutCertificate(gateway.kubeconfig("default")).http();
         provider.write("authn.yaml", AUTHENTICATION.replace("old-", "new-"));
     }
 

@@ -3,8 +3,6 @@ package io.leme.launcher.process;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.machinery.pki.PemFiles;
-import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,16 +13,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(SharedGateway.class)
 class HttpFaceTest {
     private static final String MAPS = "/api/v1/namespaces/face/configmaps";
-    private static final char[] NO_PASSWORD = {};
 
     private TestGateway gateway;
     private HttpClient admin;
@@ -48,8 +39,8 @@ class HttpFaceTest {
     @BeforeAll
     void start(TestGateway shared) throws Exception {
         gateway = shared;
-        admin = HttpClient.newBuilder().sslContext(tls(true)).build();
-        nobody = HttpClient.newBuilder().sslContext(tls(false)).build();
+        admin = RawClient.of(gateway.kubeconfig("face")).http();
+        nobody = RawClient.withoutCertificate(gateway.kubeconfig("face")).http();
         String namespace = "{\"metadata\":{\"name\":\"face\"}}";
         assertThat(post("/api/v1/namespaces", "application/json", namespace).statusCode())
                 .isEqualTo(201);
@@ -306,29 +297,6 @@ class HttpFaceTest {
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(URI.create(gateway.url() + path))
                 .timeout(Duration.ofMinutes(4));
-    }
-
-    private SSLContext tls(boolean withCertificate) throws IOException, GeneralSecurityException {
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, NO_PASSWORD);
-        Certificate authority = PemFiles.certificates(gateway.authority()).getFirst();
-        trusted.setCertificateEntry("ca", authority);
-        var trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(trusted);
-
-        KeyStore own = KeyStore.getInstance("PKCS12");
-        own.load(null, NO_PASSWORD);
-        if (withCertificate) {
-            var identity = gateway.admin().read();
-            Certificate[] chain = {identity.certificate()};
-            own.setKeyEntry("admin", identity.key(), NO_PASSWORD, chain);
-        }
-        var keys = KeyManagerFactory.getInstance("PKIX");
-        keys.init(own, NO_PASSWORD);
-
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
     }
 
     /// Notes whole messages.

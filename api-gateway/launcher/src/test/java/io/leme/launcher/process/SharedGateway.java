@@ -1,11 +1,11 @@
 package io.leme.launcher.process;
 
 import io.leme.fixtures.Programs;
+import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -28,13 +28,9 @@ public final class SharedGateway implements BeforeAllCallback, ParameterResolver
         }
 
         @Override
-        public void close() throws IOException, InterruptedException {
+        public void close() throws InterruptedException {
             gateway.close();
-            try (var files = Files.walk(folder)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            DurableFiles.deleteTree(folder);
         }
     }
 

@@ -6,8 +6,6 @@ import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +25,7 @@ public final class SharedKeys {
     public static synchronized PkiDirectory in(Path folder) throws IOException {
         AtomicFiles.createFolder(folder);
         FILES.forEach((name, text) -> AtomicFiles.writeSecret(folder.resolve(name), text));
-        PkiDirectory keys = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
+        PkiDirectory keys = KeyFolders.open(folder);
         if (FILES.isEmpty()) {
             keys.identity("admin", ADMIN);
             for (String name : List.of("ca.crt", "ca.key", "admin.crt", "admin.key")) {

@@ -4,6 +4,9 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.kubernetes.client.openapi.ApiClient;
+import io.kubernetes.client.util.ClientBuilder;
+import io.kubernetes.client.util.KubeConfig;
 import io.leme.fixtures.EtcdProcess;
 import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.ApiSettings;
@@ -23,6 +26,7 @@ import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -164,8 +168,10 @@ public final class TestGateway implements AutoCloseable {
         return client;
     }
 
-    Path authority() {
-        return authority;
+    /// The official Java client, as the administrator.
+    public ApiClient officialClient(String namespace) throws IOException {
+        var config = KubeConfig.loadKubeConfig(new StringReader(kubeconfig(namespace)));
+        return ClientBuilder.kubeconfig(config).build();
     }
 
     public IdentityFiles admin() {

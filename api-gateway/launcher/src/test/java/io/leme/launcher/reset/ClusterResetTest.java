@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ class ClusterResetTest {
     private static final String BASE = "base";
 
     @TempDir static Path folder;
-    private static InProcessCluster cluster;
+    @AutoClose private static InProcessCluster cluster;
     private static ResetApi api;
     private static Map<String, JsonNode> saved;
 
@@ -51,11 +51,6 @@ class ClusterResetTest {
         });
         api.save(BASE);
         saved = api.objects();
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
     }
 
     @BeforeEach

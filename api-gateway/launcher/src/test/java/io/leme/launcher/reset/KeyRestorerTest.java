@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("server")
 class KeyRestorerTest {
     @TempDir static Path folder;
-    private static TestStore store;
+    @AutoClose private static TestStore store;
 
     private final Kv kv = store.client().kv();
     private final String prefix = "/" + UUID.randomUUID();
@@ -41,11 +41,6 @@ class KeyRestorerTest {
     @BeforeAll
     static void start() throws Exception {
         store = new TestStore(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        store.close();
     }
 
     @Test

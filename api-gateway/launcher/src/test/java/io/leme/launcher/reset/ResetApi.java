@@ -37,12 +37,7 @@ record ResetApi(RawClient client) {
 
     /// @param patch a JSON merge patch with single quotes
     HttpResponse<String> patch(String path, String patch) throws Exception {
-        return client.send(
-                "PATCH",
-                path,
-                patch.replace('\'', '"'),
-                "Content-Type",
-                "application/merge-patch+json");
+        return client.sendJson("PATCH", path, patch.replace('\'', '"'));
     }
 
     static String named(String kind, String name) {

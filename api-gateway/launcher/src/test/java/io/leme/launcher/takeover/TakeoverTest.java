@@ -11,15 +11,15 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.kind.stored.RecordedCluster;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
+import io.leme.machinery.pki.PemFiles;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPairGenerator;
-import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +57,7 @@ class TakeoverTest {
                     "secrets/default/damaged",
                     "secrets/");
 
-    private static final Closer CLOSER = new Closer();
+    @AutoClose private static final Closer CLOSER = new Closer();
     private static TestStore store;
     private static ConfiguredGateway gateway;
 
@@ -93,11 +93,6 @@ class TakeoverTest {
                                 "--allow-privileged=true",
                                 "--event-ttl=0"));
         assertEventually(() -> assertThat(gateway.get("/readyz").body()).isEqualTo("ok"));
-    }
-
-    @AfterAll
-    static void stop() {
-        CLOSER.close();
     }
 
     @Test
@@ -173,23 +168,12 @@ class TakeoverTest {
     private static Path signingKey(Path folder) throws Exception {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(1024);
-        byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
-        String pem =
-                "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
-                        .formatted(Base64.getMimeEncoder().encodeToString(key));
+        String pem = PemFiles.text(generator.generateKeyPair().getPrivate());
         return Files.writeString(folder.resolve("sa.key"), pem);
     }
 
     private static HttpResponse<String> deleteAsUser(String path, String options) throws Exception {
-        return gateway.client()
-                .send(
-                        "DELETE",
-                        path,
-                        options,
-                        "Content-Type",
-                        "application/json",
-                        "Impersonate-User",
-                        "someone");
+        return gateway.client().sendJson("DELETE", path, options, "Impersonate-User", "someone");
     }
 
     private static void grant(String verb) throws Exception {

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +30,7 @@ class HistoryCommandsTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
     @TempDir static Path folder;
-    private static InProcessCluster cluster;
+    @AutoClose private static InProcessCluster cluster;
 
     private final TestTerminal terminal = new TestTerminal(folder);
     private String name = "";
@@ -39,11 +39,6 @@ class HistoryCommandsTest {
     @BeforeAll
     static void start() throws Exception {
         cluster = new InProcessCluster(folder.resolve("leme-data"));
-    }
-
-    @AfterAll
-    static void stop() {
-        cluster.close();
     }
 
     @BeforeEach
@@ -437,11 +432,8 @@ class HistoryCommandsTest {
 
     /// @param body JSON with single quotes
     private static JsonNode send(String method, String path, String body) {
-        String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
         try {
-            var response =
-                    cluster.client()
-                            .send(method, path, body.replace('\'', '"'), "Content-Type", type);
+            var response = cluster.client().sendJson(method, path, body.replace('\'', '"'));
             assertThat(response.statusCode()).as(response.body()).isLessThan(300);
             return JsonText.parseAny(response.body().getBytes(StandardCharsets.UTF_8));
         } catch (Exception e) {

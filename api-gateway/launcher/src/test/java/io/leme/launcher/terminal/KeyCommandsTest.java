@@ -27,7 +27,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("server")
 class KeyCommandsTest {
     @TempDir static Path folder;
-    private static TestStore store;
+    @AutoClose private static TestStore store;
     private static Kv kv;
 
     private final TestTerminal terminal =
@@ -49,11 +49,6 @@ class KeyCommandsTest {
     static void start() throws Exception {
         store = new TestStore(folder.resolve("store"), "--max-txn-ops=200", "--bcrypt-cost=4");
         kv = store.client().kv();
-    }
-
-    @AfterAll
-    static void stop() {
-        store.close();
     }
 
     @Test

@@ -7,20 +7,18 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.FreePorts;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.PkiDirectory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,12 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StatusCommandTest {
     @TempDir Path folder;
 
-    private final Closer closer = new Closer();
-
-    @AfterEach
-    void stop() {
-        closer.close();
-    }
+    @AutoClose private final Closer closer = new Closer();
 
     @Test
     void oneEndpointLeadsToAllMembersWithAndWithoutAQuorum() throws Exception {
@@ -78,7 +71,7 @@ class StatusCommandTest {
     void aDataDirectoryAnswersForAGatewayThatNeverStarted() throws Exception {
         var store = closer.add(new TestStore(folder.resolve("store"), "--quota-backend-bytes=1"));
         Path data = folder.resolve("leme-data");
-        PkiDirectory.open(data.resolve("pki"), Clock.systemUTC(), new SecureRandom())
+        KeyFolders.open(data.resolve("pki"))
                 .identity("admin", CertificateProfile.client("leme-admin"));
         Files.writeString(
                 data.resolve("endpoints.properties"), "store=http://127.0.0.1:" + FreePorts.take());

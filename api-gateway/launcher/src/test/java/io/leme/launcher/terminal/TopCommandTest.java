@@ -278,15 +278,7 @@ class TopCommandTest {
         String name = "in-" + namespace;
         String patch = "{\"data\":{\"n\":\"%d\"}}".formatted(CHANGES.incrementAndGet());
         RawClient client = gateway.client();
-        json(
-                client.send(
-                        "PATCH",
-                        maps(namespace) + "/" + name,
-                        patch,
-                        "Content-Type",
-                        "application/merge-patch+json",
-                        "User-Agent",
-                        name));
+        json(client.sendJson("PATCH", maps(namespace) + "/" + name, patch, "User-Agent", name));
         json(client.send("GET", maps(namespace), "", "User-Agent", name));
     }
 

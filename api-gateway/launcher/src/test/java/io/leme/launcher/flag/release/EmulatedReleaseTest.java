@@ -7,7 +7,7 @@ import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A gateway that emulates 1.35, with a version and a resource switched off.
 @Tag("server")
 class EmulatedReleaseTest {
-    private static final Closer CLOSER = new Closer();
+    @AutoClose private static final Closer CLOSER = new Closer();
     private static ConfiguredGateway gateway;
 
     @BeforeAll
@@ -30,11 +30,6 @@ class EmulatedReleaseTest {
                                 "--emulated-version=kube=1.35",
                                 "--feature-gates=MaxUnavailableStatefulSet=true",
                                 "--runtime-config=batch/v1=false,/v1/limitranges=false"));
-    }
-
-    @AfterAll
-    static void stop() {
-        CLOSER.close();
     }
 
     @Test

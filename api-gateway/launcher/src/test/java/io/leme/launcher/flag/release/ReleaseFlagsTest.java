@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.fixtures.SourceTree;
-import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.flag.release.FeatureGatesFlag.GateSupport;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.release.FeatureGate;
@@ -120,8 +120,7 @@ class ReleaseFlagsTest {
                     --emulated-version=1.38          | --emulated-version: version 1.38 is not
                     """)
     void aProblemNamesItsFlag(String flag, String problem) {
-        assertThatThrownBy(() -> GatewaySettings.of(GatewaySettings.commandLine(List.of(flag))))
-                .hasMessageContaining(problem);
+        assertThatThrownBy(() -> ParsedFlags.gateway(flag)).hasMessageContaining(problem);
     }
 
     @Test

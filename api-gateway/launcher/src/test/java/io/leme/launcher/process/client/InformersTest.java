@@ -8,20 +8,14 @@ import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.kubernetes.client.informer.SharedInformerFactory;
 import io.kubernetes.client.openapi.ApiClient;
-import io.kubernetes.client.openapi.apis.CoreV1Api;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
-import io.kubernetes.client.openapi.models.V1ConfigMapList;
-import io.kubernetes.client.util.CallGeneratorParams;
-import io.kubernetes.client.util.ClientBuilder;
-import io.kubernetes.client.util.KubeConfig;
 import io.leme.launcher.process.SharedGateway;
 import io.leme.launcher.process.TestGateway;
-import java.io.StringReader;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,19 +28,12 @@ class InformersTest {
 
     private final String namespace = "informers-" + TESTS.incrementAndGet();
     private TestGateway gateway;
-    private KubernetesClient fabric8;
+    @AutoClose private KubernetesClient fabric8;
 
     @BeforeEach
     void start(TestGateway shared) {
         gateway = shared;
         fabric8 = gateway.fabric8(namespace);
-    }
-
-    @AfterEach
-    void stop() {
-        if (fabric8 != null) {
-            fabric8.close();
-        }
     }
 
     @Test
@@ -61,21 +48,10 @@ class InformersTest {
 
     @Test
     void theOfficialClientSeesEveryChangeAcrossARestartOfTheGateway() throws Exception {
-        var kubeconfig = KubeConfig.loadKubeConfig(new StringReader(gateway.kubeconfig(namespace)));
-        ApiClient client = ClientBuilder.kubeconfig(kubeconfig).build();
+        ApiClient client = gateway.officialClient(namespace);
         client.setReadTimeout(0);
         var factory = new SharedInformerFactory(client);
-        var api = new CoreV1Api(client);
-        var informer =
-                factory.sharedIndexInformerFor(
-                        (CallGeneratorParams parameters) ->
-                                api.listNamespacedConfigMap(namespace)
-                                        .resourceVersion(parameters.resourceVersion)
-                                        .timeoutSeconds(parameters.timeoutSeconds)
-                                        .watch(parameters.watch)
-                                        .buildCall(null),
-                        V1ConfigMap.class,
-                        V1ConfigMapList.class);
+        var informer = OfficialInformers.ofConfigMaps(factory, client, namespace);
         factory.startAllRegisteredInformers();
         try {
             changesAreSeenAcrossARestart(name -> {

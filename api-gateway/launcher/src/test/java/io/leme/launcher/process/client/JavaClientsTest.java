@@ -22,8 +22,6 @@ import io.kubernetes.client.openapi.apis.AppsV1Api;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ConfigMapList;
 import io.kubernetes.client.openapi.models.V1Deployment;
-import io.kubernetes.client.util.ClientBuilder;
-import io.kubernetes.client.util.KubeConfig;
 import io.kubernetes.client.util.PatchUtils;
 import io.kubernetes.client.util.Yaml;
 import io.kubernetes.client.util.generic.GenericKubernetesApi;
@@ -32,7 +30,6 @@ import io.kubernetes.client.util.generic.dynamic.Dynamics;
 import io.leme.launcher.process.ApplicationManifest;
 import io.leme.launcher.process.SharedGateway;
 import io.leme.launcher.process.TestGateway;
-import java.io.StringReader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -141,8 +138,7 @@ class JavaClientsTest {
 
     @Test
     void theOfficialClientChangesWhatItKnowsAndWhatItDoesNot() throws Exception {
-        var kubeconfig = KubeConfig.loadKubeConfig(new StringReader(gateway.kubeconfig(NAMESPACE)));
-        ApiClient client = ClientBuilder.kubeconfig(kubeconfig).build();
+        ApiClient client = gateway.officialClient(NAMESPACE);
 
         deploymentsAreChanged(new AppsV1Api(client), client);
         mapsAreChanged(client);

@@ -13,18 +13,15 @@ import io.kubernetes.client.extended.leaderelection.LeaderElector;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.apis.CoordinationV1Api;
 import io.kubernetes.client.openapi.models.V1LeaseSpec;
-import io.kubernetes.client.util.ClientBuilder;
-import io.kubernetes.client.util.KubeConfig;
 import io.leme.launcher.process.SharedGateway;
 import io.leme.launcher.process.TestGateway;
-import java.io.StringReader;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,20 +45,13 @@ class LeaderElectionTest {
     private static final String OFFICIAL = "official";
 
     private static TestGateway gateway;
-    private static KubernetesClient fabric8;
+    @AutoClose private static KubernetesClient fabric8;
     private final List<String> leaders = new CopyOnWriteArrayList<>();
 
     @BeforeAll
     static void start(TestGateway shared) {
         gateway = shared;
         fabric8 = gateway.fabric8(NAMESPACE);
-    }
-
-    @AfterAll
-    static void stop() {
-        if (fabric8 != null) {
-            fabric8.close();
-        }
     }
 
     @Test
@@ -79,8 +69,7 @@ class LeaderElectionTest {
     /// gives it up.
     @Test
     void theOfficialClientKeepsItsLeaderAcrossARestartOfTheGateway() throws Exception {
-        var kubeconfig = KubeConfig.loadKubeConfig(new StringReader(gateway.kubeconfig(NAMESPACE)));
-        ApiClient client = ClientBuilder.kubeconfig(kubeconfig).build();
+        ApiClient client = gateway.officialClient(NAMESPACE);
         var leases = new CoordinationV1Api(client);
         List<String> deposed = new CopyOnWriteArrayList<>();
         try (var first = elector(client, "a");

@@ -8,12 +8,9 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.kubernetes.client.informer.SharedInformerFactory;
 import io.kubernetes.client.openapi.ApiClient;
-import io.kubernetes.client.util.ClientBuilder;
-import io.kubernetes.client.util.KubeConfig;
 import io.leme.launcher.process.SharedGateway;
 import io.leme.launcher.process.TestGateway;
 import java.io.IOException;
-import java.io.StringReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,13 +109,13 @@ class ManyInformersTest {
     }
 
     private void openOfficialInformers() throws IOException {
-        var kubeconfig = KubeConfig.loadKubeConfig(new StringReader(gateway.kubeconfig(NAMESPACE)));
-        ApiClient client = ClientBuilder.kubeconfig(kubeconfig).build();
+        ApiClient client = gateway.officialClient(NAMESPACE);
         client.setReadTimeout(0);
         for (int number = 0; number < EACH_CLIENT; number++) {
             Witness witness = new Witness();
             var factory = new SharedInformerFactory(client);
-            var informer = OfficialInformers.ofConfigMaps(factory, client, NAMESPACE, witness);
+            var informer = OfficialInformers.ofConfigMaps(factory, client, NAMESPACE);
+            informer.addEventHandler(new OfficialInformers.Handler(witness));
             factory.startAllRegisteredInformers();
             witnesses.add(witness);
             stores.add(() -> OfficialInformers.versions(informer.getIndexer().list()));

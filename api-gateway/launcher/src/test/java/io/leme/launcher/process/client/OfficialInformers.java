@@ -18,20 +18,17 @@ final class OfficialInformers {
     private OfficialInformers() {}
 
     static SharedIndexInformer<V1ConfigMap> ofConfigMaps(
-            SharedInformerFactory factory, ApiClient client, String namespace, Witness witness) {
+            SharedInformerFactory factory, ApiClient client, String namespace) {
         var api = new CoreV1Api(client);
-        SharedIndexInformer<V1ConfigMap> informer =
-                factory.sharedIndexInformerFor(
-                        (CallGeneratorParams parameters) ->
-                                api.listNamespacedConfigMap(namespace)
-                                        .resourceVersion(parameters.resourceVersion)
-                                        .timeoutSeconds(parameters.timeoutSeconds)
-                                        .watch(parameters.watch)
-                                        .buildCall(null),
-                        V1ConfigMap.class,
-                        V1ConfigMapList.class);
-        informer.addEventHandler(new Handler(witness));
-        return informer;
+        return factory.sharedIndexInformerFor(
+                (CallGeneratorParams parameters) ->
+                        api.listNamespacedConfigMap(namespace)
+                                .resourceVersion(parameters.resourceVersion)
+                                .timeoutSeconds(parameters.timeoutSeconds)
+                                .watch(parameters.watch)
+                                .buildCall(null),
+                V1ConfigMap.class,
+                V1ConfigMapList.class);
     }
 
     static Map<String, Long> versions(List<V1ConfigMap> maps) {
@@ -40,7 +37,8 @@ final class OfficialInformers {
         return versions;
     }
 
-    private record Handler(Witness witness) implements ResourceEventHandler<V1ConfigMap> {
+    /// Tells a witness what an informer tells.
+    record Handler(Witness witness) implements ResourceEventHandler<V1ConfigMap> {
         @Override
         public void onAdd(V1ConfigMap map) {
             witness.added(name(map), version(map));

@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.leme.client.LemeClient;
-import io.leme.client.config.TlsMaterial;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
@@ -23,11 +22,11 @@ import io.leme.client.watch.Watcher;
 import io.leme.fixtures.FreePorts;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.process.JavaCommand;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.LemeProcess;
 import io.leme.launcher.process.SharedKeys;
+import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -194,12 +193,9 @@ class ClusterCrashTest {
         }
     }
 
-    private List<HasMetadata> workloads(String namespace) throws IOException {
-        try (InputStream file =
-                ClusterCrashTest.class.getResourceAsStream("crash-workloads.yaml")) {
-            String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-            return client.resourceList(text.replace("NAMESPACE", namespace)).items();
-        }
+    private List<HasMetadata> workloads(String namespace) {
+        String text = BundledText.read(ClusterCrashTest.class, "crash-workloads.yaml");
+        return client.resourceList(text.replace("NAMESPACE", namespace)).items();
     }
 
     private void start() throws IOException {
@@ -221,15 +217,10 @@ class ClusterCrashTest {
                 new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(data.resolve("kubeconfig").toFile()))
                         .build();
-        Path keys = data.resolve("pki");
         store =
                 LemeClient.builder()
                         .endpoints("https://localhost:" + storePort)
-                        .tls(
-                                new TlsMaterial(
-                                        keys.resolve("ca.crt"),
-                                        keys.resolve("admin.crt"),
-                                        keys.resolve("admin.key")))
+                        .tls(KeyFolders.tls(data.resolve("pki"), "admin"))
                         .build();
     }
 

@@ -52,6 +52,11 @@ abstract class KubectlAndGateway {
         return result.output();
     }
 
+    /// Writes a manifest, and returns its path.
+    final String file(String name, String content) throws IOException {
+        return Files.writeString(folder.resolve(name + ".yaml"), content).toString();
+    }
+
     static List<String> lines(String text) {
         return Arrays.asList(text.split("\n"));
     }

@@ -11,24 +11,19 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.leme.launcher.process.GatewayOfItsOwn;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.SecureRandom;
-import java.security.cert.Certificate;
-import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,15 +56,15 @@ class KubectlConversionTest extends KubectlAndGateway {
 
     @BeforeEach
     void startTheService() throws Exception {
-        PkiDirectory keys =
-                PkiDirectory.open(folder.resolve("webhook"), Clock.systemUTC(), new SecureRandom());
+        PkiDirectory keys = KeyFolders.open(folder.resolve("webhook"));
         IdentityFiles identity =
                 keys.identity(
                         "webhook", CertificateProfile.server("webhook", List.of("127.0.0.1")));
         authority =
                 Base64.getEncoder().encodeToString(Files.readAllBytes(keys.authorityCertificate()));
         service = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        service.setHttpsConfigurator(new HttpsConfigurator(context(identity)));
+        service.setHttpsConfigurator(
+                new HttpsConfigurator(ClientTls.trustingAll(Optional.of(identity.read()))));
         service.createContext("/convert", this::convert);
         service.start();
     }
@@ -233,25 +228,5 @@ class KubectlConversionTest extends KubectlAndGateway {
         exchange.sendResponseHeaders(200, body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
-    }
-
-    private static SSLContext context(IdentityFiles identity) throws Exception {
-        KeyStore own = KeyStore.getInstance(KeyStore.getDefaultType());
-        own.load(null, null);
-        own.setKeyEntry(
-                "webhook",
-                PemFiles.privateKey(identity.key()),
-                new char[0],
-                PemFiles.certificates(identity.certificate()).toArray(Certificate[]::new));
-        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-        keys.init(own, new char[0]);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), null, null);
-        return context;
-    }
-
-    private String file(String name, String content) throws IOException {
-        Path file = folder.resolve(name + ".yaml");
-        return Files.writeString(file, content).toString();
     }
 }

@@ -3,8 +3,6 @@ package io.leme.launcher.process.kubectl;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -72,16 +70,15 @@ class KubectlCustomKindsTest extends KubectlAndGateway {
         assertThat(run("get bt one -o jsonpath={.spec.oars}/{.metadata.generation}"))
                 .isEqualTo("2/1");
         assertThat(run("scale boat one --replicas=4"))
-                .isEqualTo("boat.harbour.exam" + "ple/one scaled\n");
+                .isEqualTo("boat.harbour.example/one scaled\n");
         assertThat(run("get boats -o name --field-selector spec.colour=red"))
                 .isEqualTo("boat.harbour.example/one\n");
         assertThat(run("get boats -o name --field-selector spec.colour=blue")).isEmpty();
         assertThat(run("get all -o name")).contains("boat.harbour.example/one");
-        assertThat(run("explain boat.spec"))
-                .contains("What the boa" + "t is to be.", "colour", "oars");
+        assertThat(run("explain boat.spec")).contains("What the boat is to be.", "colour", "oars");
         assertThat(run("explain boat.spec --output=plaintext-openapiv2"))
                 .contains("What the boat is to be.", "colour");
-        assertThat(run("apply --server-side -" + "-force-conflicts -f " + boat))
+        assertThat(run("apply --server-side --force-conflicts -f " + boat))
                 .contains("serverside-applied");
 
         assertThat(
@@ -111,9 +108,5 @@ class KubectlCustomKindsTest extends KubectlAndGateway {
         run("apply -f " + definition);
         assertEventually(() -> assertThat(run("get boats -A")).startsWith("No resources found"));
         run("delete -f " + definition);
-    }
-
-    private String file(String name, String content) throws IOException {
-        return Files.writeString(folder.resolve(name + ".yaml"), content).toString();
     }
 }

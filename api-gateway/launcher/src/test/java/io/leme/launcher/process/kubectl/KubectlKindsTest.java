@@ -2,13 +2,12 @@ package io.leme.launcher.process.kubectl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -84,8 +83,7 @@ class KubectlKindsTest extends KubectlAndGateway {
         assertThat(run("get deploy owned -o jsonpath={.spec.replicas}")).isEqualTo("2");
         run("label deployment owned tier=front");
         run("apply --server-side --force-conflicts -f " + first);
-        assertThat(run("get deploy owned -o jsonpat" + "h={.metadata.labels.tier}"))
-                .isEqualTo("front");
+        assertThat(run("get deploy owned -o jsonpath={.metadata.labels.tier}")).isEqualTo("front");
         assertThat(run("get deploy owned -o yaml --show-managed-fields"))
                 .contains("k:{\"name\":\"main\"}:", "operation: Apply", "manager: kubectl-label");
     }
@@ -210,10 +208,6 @@ class KubectlKindsTest extends KubectlAndGateway {
     }
 
     private String application() throws IOException {
-        Path file = folder.resolve("application.yaml");
-        try (InputStream manifest = getClass().getResourceAsStream("application.yaml")) {
-            Files.write(file, Objects.requireNonNull(manifest).readAllBytes());
-        }
-        return file.toString();
+        return file("application", BundledText.read(KubectlKindsTest.class, "application.yaml"));
     }
 }

@@ -9,17 +9,15 @@ import io.leme.launcher.process.Kubectl;
 import io.leme.launcher.process.KubectlStory;
 import io.leme.launcher.process.TestGateway;
 import io.leme.launcher.process.Transcript;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
@@ -87,7 +85,7 @@ class KubectlSessionTest {
                         "certificate", admin.certificate().toString(),
                         "key", admin.key().toString());
         try (var story = new KubectlStory(session.kubectl, session.place, names)) {
-            story.tell(Transcript.parse(text()));
+            story.tell(Transcript.parse(BundledText.read(KubectlSessionTest.class, "session.txt")));
         }
         applyAnApplicationTwice(session);
     }
@@ -106,11 +104,5 @@ class KubectlSessionTest {
         assertThat(session.succeeds("apply -f application.yaml"))
                 .hasSize(ApplicationManifest.OBJECTS)
                 .allMatch(line -> line.endsWith(" unchanged"));
-    }
-
-    private static String text() throws IOException {
-        try (InputStream text = KubectlSessionTest.class.getResourceAsStream("session.txt")) {
-            return new String(Objects.requireNonNull(text).readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

@@ -112,7 +112,6 @@ class KubectlTest extends KubectlAndGateway {
     }
 
     private String manifest(String name, String colour) throws IOException {
-        Path file = folder.resolve(name + "-" + colour + ".yaml");
-        return Files.writeString(file, MANIFEST.formatted(name, colour)).toString();
+        return file(name + "-" + colour, MANIFEST.formatted(name, colour));
     }
 }

@@ -15,13 +15,11 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.Promised;
 import io.leme.fixtures.ServerJvm;
+import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.process.LemeProcess;
 import io.leme.launcher.process.LinkedRelease;
-import io.leme.store.StoreServer;
-import io.leme.store.config.StoreSettings;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -162,15 +160,7 @@ class FailoverStoryTest {
         command.environment().put("LEME_JAVA_OPTS", String.join(" ", ServerJvm.OPTIONS));
         LemeProcess first = closer.add(new LemeProcess(command, folder));
         for (int member = 1; member < urls.size(); member++) {
-            var start =
-                    (StoreSettings.Request.Start)
-                            StoreSettings.parse(flags(member, folder), Map.of());
-            closer.add(
-                    StoreServer.start(
-                            start.settings(),
-                            (reason, cause) -> {
-                                throw new AssertionError(reason, cause);
-                            }));
+            closer.add(TestStore.startMember(flags(member, folder)));
         }
         first.awaitLog("ready to serve client requests");
         return first;

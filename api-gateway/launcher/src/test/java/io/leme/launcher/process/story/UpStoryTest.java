@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.LemeClient;
 import io.leme.client.config.Timing;
-import io.leme.client.config.TlsMaterial;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
@@ -13,6 +12,7 @@ import io.leme.client.watch.WatchEvent;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.FreePorts;
 import io.leme.launcher.cli.InProcessCluster;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -23,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +39,7 @@ class UpStoryTest {
     private static final int GATEWAY_PORT = FreePorts.take();
     private static final int CLIENT_PORT = FreePorts.take();
     private static final int PEER_PORT = FreePorts.take();
-    private static final Closer CLOSER = new Closer();
+    @AutoClose private static final Closer CLOSER = new Closer();
 
     @TempDir static Path data;
     private static RawClient rest;
@@ -55,11 +55,6 @@ class UpStoryTest {
         rest = CLOSER.add(up).client();
     }
 
-    @AfterAll
-    static void stop() {
-        CLOSER.close();
-    }
-
     @Test
     void anObjectThatIsPutOverRestIsReadAndWatchedOverRestAndGrpc() throws Exception {
         var key = ByteSequence.utf8("/registry/configmaps/default/greeting");
@@ -71,9 +66,7 @@ class UpStoryTest {
                     rest.http().send(HttpRequest.newBuilder(watch).build(), BodyHandlers.ofLines());
 
             String object = "{\"metadata\":{\"name\":\"greeting\"}," + DATA + "}";
-            var created = rest.send("POST", MAPS, object, "Content-Type", "application/json");
-
-            assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+            rest.create(MAPS, object);
             KeyValue stored = store.kv().get(key).first().orElseThrow();
             String version = "\"resourceVersion\":\"" + stored.modRevision() + "\"";
             assertThat(stored.value().toUtf8()).contains(DATA);
@@ -126,14 +119,9 @@ class UpStoryTest {
     }
 
     private static LemeClient storeAs(String name) {
-        Path keys = data.resolve("pki");
         return LemeClient.builder()
                 .endpoints("https://127.0.0.1:" + CLIENT_PORT)
-                .tls(
-                        new TlsMaterial(
-                                keys.resolve("ca.crt"),
-                                keys.resolve(name + ".crt"),
-                                keys.resolve(name + ".key")))
+                .tls(KeyFolders.tls(data.resolve("pki"), name))
                 .timing(new Timing(BOUND, BOUND, BOUND, BOUND))
                 .build();
     }

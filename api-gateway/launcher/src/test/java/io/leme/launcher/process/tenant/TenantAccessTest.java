@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -53,7 +53,7 @@ class TenantAccessTest {
             Pattern.compile(System.getProperty("leme.tenant.targets", ""));
     private static final String OWN_MAPS = "/api/v1/namespaces/own/configmaps";
     private static final String KNOWN_MAP = "/api/v1/namespaces/other/configmaps/known";
-    private static final Closer CLOSER = new Closer();
+    @AutoClose private static final Closer CLOSER = new Closer();
 
     private static TenantCluster cluster;
 
@@ -65,11 +65,6 @@ class TenantAccessTest {
         CLOSER.add(gateway);
         cluster = TenantCluster.fill(gateway.client());
         cluster.awaitRights();
-    }
-
-    @AfterAll
-    static void stop() {
-        CLOSER.close();
     }
 
     /// Runs first, because the last test changes the objects. The time limit is for recording.

@@ -11,19 +11,17 @@ import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +32,7 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
     /// @param store the URL of an empty store
     static TenantGateway start(Path folder, String store)
             throws IOException, GeneralSecurityException {
-        var keys = PkiDirectory.open(folder.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+        var keys = KeyFolders.open(folder.resolve("pki"));
         IdentityFiles own =
                 keys.identity("server", CertificateProfile.server("leme", List.of("127.0.0.1")));
         Path authority = keys.authorityCertificate();
