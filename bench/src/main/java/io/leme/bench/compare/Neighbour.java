@@ -11,7 +11,6 @@ import io.leme.bench.load.GrpcLoad;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.Loads;
-import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -129,21 +128,14 @@ public enum Neighbour {
             throws InterruptedException {
         var keys = new KeyGenerator("/queue/", 100_001, 20);
         Loads.putAll(connections, keys);
-        var kv = KVGrpc.newBlockingStub(connections.get(0)).withDeadlineAfter(TIMEOUT);
         var allButLast =
                 DeleteRangeRequest.newBuilder()
                         .setKey(keys.at(0))
                         .setRangeEnd(keys.at(keys.count() - 1));
-        var _ = kv.deleteRange(allButLast.build());
+        var _ = connections.kv(TIMEOUT).deleteRange(allButLast.build());
         // A compaction keeps the deletions of its own revision.
         Loads.putAll(connections, OWN_KEY);
-        long revision = connections.revision(TIMEOUT);
-        var _ =
-                kv.compact(
-                        CompactionRequest.newBuilder()
-                                .setRevision(revision)
-                                .setPhysical(true)
-                                .build());
+        connections.compact(connections.revision(TIMEOUT), TIMEOUT);
         return Loads.all(keys);
     }
 

@@ -13,6 +13,7 @@ import io.leme.bench.http.HttpProtocol;
 import io.leme.bench.http.OutgoingRequest;
 import io.leme.bench.load.Connections;
 import io.leme.bench.load.KeyGenerator;
+import io.leme.bench.load.Loads;
 import io.leme.bench.load.Polling;
 import io.leme.common.lifecycle.Closer;
 import io.leme.wire.rpc.KVGrpc;
@@ -123,11 +124,7 @@ public final class CostRun {
 
     private long put(Channel member, KeyGenerator keys) {
         sequence++;
-        PutRequest request =
-                PutRequest.newBuilder()
-                        .setKey(keys.key(sequence))
-                        .setValue(keys.editedValue(sequence))
-                        .build();
+        PutRequest request = Loads.putRequest(keys.key(sequence), keys.editedValue(sequence));
         long start = System.nanoTime();
         var _ = KVGrpc.newBlockingStub(member).withDeadlineAfter(TIMEOUT).put(request);
         return System.nanoTime() - start;

@@ -21,14 +21,10 @@ import io.leme.bench.load.Target;
 import io.leme.bench.load.WatchResponseParser;
 import io.leme.bench.load.WatchStreams;
 import io.leme.common.lifecycle.Closer;
-import io.leme.wire.rpc.CompactionRequest;
-import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -105,9 +101,7 @@ public final class SerialRun {
     /// Starts a gateway, and creates the pods whose status the load patches.
     private Writers patches(Path home, Closer closer) throws IOException, InterruptedException {
         Target.Tls tls = cluster.target().tls().orElseThrow();
-        List<String> flags = new ArrayList<>(List.of("--etcd-cafile=" + tls.trustedCa()));
-        tls.certificate().ifPresent(file -> flags.add("--etcd-certfile=" + file));
-        tls.key().ifPresent(file -> flags.add("--etcd-keyfile=" + file));
+        List<String> flags = List.of("--etcd-cafile=" + tls.trustedCa());
         var gateway =
                 LocalApiServer.gateway(
                         home,
@@ -122,8 +116,7 @@ public final class SerialRun {
         var namespace = BenchNamespace.create(client);
         int round = plan.roundPuts() / PUTS_PER_PATCH;
         var pods = DeploymentPods.prepare(namespace, round / VERSIONS_PER_KEY, POD_BYTES);
-        client.require("creates of pods", pods.count(), pods::create);
-        client.require("first statuses of pods", pods.count(), pods::reportRunning);
+        pods.startAll(client);
         Load load =
                 client.load(number ->
                         pods.patchStatus(
@@ -143,7 +136,7 @@ public final class SerialRun {
                 WatchCreateRequest.newBuilder()
                         .setKey(writers.prefix())
                         .setRangeEnd(Loads.endOfPrefix(writers.prefix()))
-                        .setStartRevision(revision() + 1)
+                        .setStartRevision(connections.revision(TIMEOUT) + 1)
                         .build();
         var events = new EventCount();
         try (var _ = WatchStreams.watch(connections, MEMBERS, _ -> watch, events)) {
@@ -167,7 +160,7 @@ public final class SerialRun {
         long start = System.nanoTime();
         Load load = writers.load();
         do {
-            long before = revision();
+            long before = connections.revision(TIMEOUT);
             long first = writes;
             FixedCountRun.Sender sender =
                     (slot, number, done) ->
@@ -175,23 +168,8 @@ public final class SerialRun {
             new FixedCountRun(writers.roundWrites(), IN_FLIGHT, sender).require("writes");
             writes += writers.roundWrites();
             events.await(MEMBERS * writers.roundWrites());
-            var _ =
-                    store().compact(
-                                    CompactionRequest.newBuilder()
-                                            .setRevision(before)
-                                            .setPhysical(true)
-                                            .build());
+            connections.compact(before, TIMEOUT);
         } while (System.nanoTime() - start < length.toNanos());
-    }
-
-    private long revision() {
-        return store().range(RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("/")).build())
-                .getHeader()
-                .getRevision();
-    }
-
-    private KVGrpc.KVBlockingStub store() {
-        return KVGrpc.newBlockingStub(connections.get(0)).withDeadlineAfter(TIMEOUT);
     }
 
     /// Confirms that each write was a put, and that the watch hubs have done their work for it.

@@ -24,14 +24,12 @@ import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.HashKVResponse;
-import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.StatusRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -108,7 +106,7 @@ public final class FollowRun {
                             FILL_VALUE_BYTES));
         }
         measure("no watcher", _ -> {});
-        try (var distant = Connections.open(new Target(links.urls(), Optional.empty()), 1)) {
+        try (var distant = Connections.open(Target.plain(links.urls()), 1)) {
             measureWatched("one watcher", distant);
         }
         Connections follower = catchUp();
@@ -221,11 +219,8 @@ public final class FollowRun {
 
     private void compact(AtomicInteger compactions) {
         try {
-            var _ =
-                    kv().compact(
-                                    CompactionRequest.newBuilder()
-                                            .setRevision(source.revision(TIMEOUT))
-                                            .build());
+            var request = CompactionRequest.newBuilder().setRevision(source.revision(TIMEOUT));
+            var _ = source.kv(TIMEOUT).compact(request.build());
             compactions.incrementAndGet();
         } catch (StatusRuntimeException failure) {
             out.accept("a compaction has failed: " + failure.getMessage());
@@ -241,13 +236,11 @@ public final class FollowRun {
             fill(deleted);
             await("the keys", Polling.NORMAL, () -> events.isComplete(deleted.count()));
             long start = System.nanoTime();
-            long count =
-                    kv().deleteRange(
-                                    DeleteRangeRequest.newBuilder()
-                                            .setKey(deleted.prefix())
-                                            .setRangeEnd(Loads.endOfPrefix(deleted.prefix()))
-                                            .build())
-                            .getDeleted();
+            var request =
+                    DeleteRangeRequest.newBuilder()
+                            .setKey(deleted.prefix())
+                            .setRangeEnd(Loads.endOfPrefix(deleted.prefix()));
+            long count = source.kv(TIMEOUT).deleteRange(request.build()).getDeleted();
             double acknowledged = secondsSince(start);
             await("the deletion", Polling.FAST, () -> events.isComplete(2L * deleted.count()));
             print(
@@ -279,10 +272,6 @@ public final class FollowRun {
 
     private static MaintenanceGrpc.MaintenanceBlockingStub maintenance(Connections store) {
         return MaintenanceGrpc.newBlockingStub(store.get(0)).withDeadlineAfter(TIMEOUT);
-    }
-
-    private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(source.get(0)).withDeadlineAfter(TIMEOUT);
     }
 
     private static void await(

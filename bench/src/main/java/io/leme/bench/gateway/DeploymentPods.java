@@ -1,6 +1,7 @@
 package io.leme.bench.gateway;
 
 import io.leme.bench.body.ReplicaSetPods;
+import io.leme.bench.http.HttpConnections;
 import io.leme.bench.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
@@ -20,6 +21,12 @@ public record DeploymentPods(String collection, List<ReplicaSetPods> owners, int
             owners.add(namespace.createReplicaSet(number, podBytes));
         }
         return new DeploymentPods(namespace.pods(), owners, count);
+    }
+
+    /// Creates all pods, and reports them as running.
+    public void startAll(HttpConnections client) throws InterruptedException {
+        client.require("creates of pods", count, this::create);
+        client.require("first statuses of pods", count, this::reportRunning);
     }
 
     String path(long pod) {

@@ -32,8 +32,7 @@ final class StatusPatches implements WriteLoad, AutoCloseable {
     static StatusPatches start(
             LoadSession session, HttpConnections client, DeploymentPods pods, int watchers)
             throws IOException, InterruptedException {
-        client.require("creates of pods", pods.count(), pods::create);
-        client.require("first statuses of pods", pods.count(), pods::reportRunning);
+        pods.startAll(client);
         String collection = session.namespace().pods();
         long version = session.version(collection);
         return new StatusPatches(

@@ -105,9 +105,7 @@ public final class ApiGrowth {
         String patch =
                 "{\"metadata\":{\"labels\":{\"app\":\"own\"}},\"data\":{\"a\":\"%s\"}}"
                         .formatted(value);
-        connections
-                .call(OutgoingRequest.patch(path, "application/merge-patch+json", patch))
-                .await(200);
+        connections.call(OutgoingRequest.mergePatch(path, patch)).await(200);
         check(watch.await(line -> line.contains(value), TIMEOUT), "a patch caused no event");
     }
 

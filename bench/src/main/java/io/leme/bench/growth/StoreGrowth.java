@@ -20,7 +20,6 @@ import io.leme.bench.load.WatchLoad;
 import io.leme.bench.load.WatchResponseParser;
 import io.leme.bench.load.WatchStreams;
 import io.leme.common.lifecycle.Closer;
-import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
@@ -184,9 +183,10 @@ public final class StoreGrowth {
             // This put is not timed, because group commit delays the first write after a burst.
             Loads.putAll(connections, new KeyGenerator("other/", 1, 0));
             long nanos = time(() -> Loads.putAll(connections, FEW_KEYS));
-            var first = kv().range(Loads.all(FEW_KEYS).setLimit(1).build()).getKvsList();
+            var first = connections.kv(TIMEOUT).range(Loads.all(FEW_KEYS).setLimit(1).build());
             check(
-                    first.stream().anyMatch(kv -> kv.getValue().equals(FEW_KEYS.value(0))),
+                    first.getKvsList().stream()
+                            .anyMatch(kv -> kv.getValue().equals(FEW_KEYS.value(0))),
                     "a value was not overwritten");
             events.take(0);
             return nanos;
@@ -200,8 +200,7 @@ public final class StoreGrowth {
         // The put advances the revision, because a compaction keeps the deletions of its own
         // revision.
         Loads.putAll(connections, new KeyGenerator("other/", 1, 0));
-        var compaction = CompactionRequest.newBuilder().setRevision(revision()).setPhysical(true);
-        var _ = kv().compact(compaction.build());
+        connections.compact(revision(), TIMEOUT);
         delete(keys, size / 2, size);
         return range(Loads.all(keys).setLimit(1), 1, List.of(keys.at(size)));
     }
@@ -298,7 +297,7 @@ public final class StoreGrowth {
     private TimedOperation range(RangeRequest.Builder request, int count, List<ByteString> keys) {
         return () ->
                 time(() -> {
-                    RangeResponse answer = kv().range(request.build());
+                    RangeResponse answer = connections.kv(TIMEOUT).range(request.build());
                     checkCount("keys", answer.getCount(), count);
                     var found = answer.getKvsList().stream().map(kv -> kv.getKey()).toList();
                     check(found.equals(keys), "a range has the wrong keys");
@@ -308,7 +307,8 @@ public final class StoreGrowth {
     private void delete(KeyGenerator keys, int from, int end) {
         var request =
                 DeleteRangeRequest.newBuilder().setKey(keys.at(from)).setRangeEnd(keys.at(end));
-        checkCount("deleted keys", kv().deleteRange(request.build()).getDeleted(), end - from);
+        long deleted = connections.kv(TIMEOUT).deleteRange(request.build()).getDeleted();
+        checkCount("deleted keys", deleted, end - from);
     }
 
     private static void send(Load load, int count) throws InterruptedException {
@@ -317,10 +317,6 @@ public final class StoreGrowth {
 
     private long revision() {
         return connections.revision(TIMEOUT);
-    }
-
-    private KVGrpc.KVBlockingStub kv() {
-        return KVGrpc.newBlockingStub(connections.get(0)).withDeadlineAfter(TIMEOUT);
     }
 
     private static final class EventCount implements WatchStreams.Listener {

@@ -4,9 +4,12 @@ import io.leme.common.pem.PemFile;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
+import io.leme.machinery.pki.ClientTls;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -71,6 +74,18 @@ public record ApiEndpoint(
     /// Opens one HTTP/2 connection.
     public HttpConnections connect() throws IOException, InterruptedException {
         return new HttpConnector(this, HttpProtocol.HTTP_2).open(1, 1);
+    }
+
+    /// Creates a client of the JDK, which can cancel one request of a connection when it times out.
+    public HttpClient jdkClient(Optional<Identity> identity) throws IOException {
+        try {
+            return HttpClient.newBuilder()
+                    .proxy(HttpClient.Builder.NO_PROXY)
+                    .sslContext(ClientTls.of(trust.authorities(), identity))
+                    .build();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
     }
 
     /// Without the brackets of an IPv6 address.

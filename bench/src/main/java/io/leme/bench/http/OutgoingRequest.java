@@ -50,6 +50,10 @@ public record OutgoingRequest(
                 HttpMethod.PATCH, path, patch.getBytes(UTF_8), mediaType, CONTENT_TYPE, true);
     }
 
+    public static OutgoingRequest mergePatch(String path, String patch) {
+        return patch(path, "application/merge-patch+json", patch);
+    }
+
     /// A request of client-go for a built-in kind: the response is in protobuf.
     ///
     /// @param body in protobuf; empty for none

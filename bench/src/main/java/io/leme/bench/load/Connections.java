@@ -8,6 +8,7 @@ import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.leme.common.pem.PemFile;
 import io.leme.store.tls.ReloadingKeyManager;
+import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.netty.channel.EventLoopGroup;
@@ -121,14 +122,21 @@ public final class Connections implements AutoCloseable {
         return channels.get((int) (number % channels.size()));
     }
 
+    /// Blocking calls on the first connection.
+    public KVGrpc.KVBlockingStub kv(Duration timeout) {
+        return KVGrpc.newBlockingStub(get(0)).withDeadlineAfter(timeout);
+    }
+
+    /// Returns when the first member has physically deleted the compacted revisions.
+    public void compact(long revision, Duration timeout) {
+        var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
+        var _ = kv(timeout).compact(request.build());
+    }
+
     /// The revision of the store, from a linearizable read on the first connection.
     public long revision(Duration timeout) {
         var any = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
-        return KVGrpc.newBlockingStub(get(0))
-                .withDeadlineAfter(timeout)
-                .range(any)
-                .getHeader()
-                .getRevision();
+        return kv(timeout).range(any).getHeader().getRevision();
     }
 
     /// The first established connection from `number` on, in turn, or `number` if there is none.

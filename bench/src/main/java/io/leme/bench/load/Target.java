@@ -14,6 +14,10 @@ public record Target(List<URI> endpoints, Optional<Tls> tls) {
         }
     }
 
+    public static Target plain(List<URI> endpoints) {
+        return new Target(endpoints, Optional.empty());
+    }
+
     /// PEM files.
     public record Tls(Path trustedCa, Optional<Path> certificate, Optional<Path> key) {}
 }

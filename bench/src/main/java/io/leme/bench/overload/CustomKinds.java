@@ -55,9 +55,8 @@ final class CustomKinds {
     }
 
     private OutgoingRequest patch(int number) {
-        return OutgoingRequest.patch(
+        return OutgoingRequest.mergePatch(
                 path(number % kinds) + "/large",
-                "application/merge-patch+json",
                 "{\"spec\":{\"generation\":" + generation.incrementAndGet() + "}}");
     }
 

@@ -166,13 +166,9 @@ public record DeploymentRun(
                     OBJECTS + "/services",
                     "{'metadata':{'name':'app'},'spec':{'selector':{'app':'app'},"
                             + "'ports':[{'port':80}]}}");
-            connection
-                    .call(
-                            OutgoingRequest.patch(
-                                    "/apis/apps/v1/namespaces/default/deployments/web-0",
-                                    "application/merge-patch+json",
-                                    "{\"spec\":{\"replicas\":%d}}".formatted(replicas)))
-                    .await(200);
+            String path = "/apis/apps/v1/namespaces/default/deployments/web-0";
+            String patch = "{\"spec\":{\"replicas\":%d}}".formatted(replicas);
+            connection.call(OutgoingRequest.mergePatch(path, patch)).await(200);
         }
 
         private void control(String resource, String kind)

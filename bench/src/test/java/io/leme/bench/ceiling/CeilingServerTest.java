@@ -12,7 +12,6 @@ import io.leme.wire.rpc.TxnRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CeilingServerTest {
@@ -31,6 +30,6 @@ class CeilingServerTest {
     }
 
     private static Target at(int port) {
-        return new Target(List.of(URI.create("http://127.0.0.1:" + port)), Optional.empty());
+        return Target.plain(List.of(URI.create("http://127.0.0.1:" + port)));
     }
 }

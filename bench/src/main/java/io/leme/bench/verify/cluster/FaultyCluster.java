@@ -3,6 +3,7 @@ package io.leme.bench.verify.cluster;
 import io.leme.bench.cluster.Link;
 import io.leme.bench.cluster.LinkProxy;
 import io.leme.bench.cluster.MemberAddress;
+import io.leme.bench.cluster.Startup;
 import io.leme.bench.cluster.SystemCommand;
 import io.leme.bench.load.Polling;
 import java.io.IOException;
@@ -60,7 +61,8 @@ public final class FaultyCluster implements AutoCloseable {
     }
 
     private FaultyCluster found(Optional<Path> snapshot) throws IOException, InterruptedException {
-        try {
+        return Startup.run(closer -> {
+            closer.add(this);
             for (int i = 0; i < settings.size(); i++) {
                 members.add(create());
             }
@@ -79,10 +81,7 @@ public final class FaultyCluster implements AutoCloseable {
                                 member.name(), Polling.NORMAL, new MemberCalls(member)::learnId);
             }
             return this;
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            close();
-            throw e;
-        }
+        });
     }
 
     private void restoreInto(FaultyMember member, Path snapshot) throws IOException {

@@ -62,8 +62,7 @@ public final class FaultyMember implements AutoCloseable {
                 settings.diskImages()
                         ? Optional.of(DiskImage.mount(home, fileSystem))
                         : Optional.empty();
-        this.connection =
-                Connections.open(new Target(List.of(address.clientUrl()), Optional.empty()), 1);
+        this.connection = Connections.open(Target.plain(List.of(address.clientUrl())), 1);
     }
 
     public String name() {

@@ -13,13 +13,11 @@ import io.leme.bench.verify.fault.StoreFaults;
 import io.leme.bench.verify.fault.SystemUnderFaults;
 import io.leme.bench.verify.gateway.GatewayHistory.Committed;
 import io.leme.common.lifecycle.Closer;
-import io.leme.machinery.pki.ClientTls;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,18 +107,10 @@ public record GatewayRound(
         return List.of(g1, g2);
     }
 
-    /// Uses the JDK's client, which can cancel one request of a connection when it times out.
     private static List<GatewayTraffic.Callers> connect(
             List<FaultyGateway> gateways, Tokens tokens, GatewayRecording recording, Closer closer)
             throws IOException {
-        var builder = HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY);
-        try {
-            var authorities = gateways.getFirst().server().endpoint().trust().authorities();
-            builder.sslContext(ClientTls.of(authorities, Optional.empty()));
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
-        HttpClient http = builder.build();
+        HttpClient http = gateways.getFirst().server().endpoint().jdkClient(Optional.empty());
         closer.add("HTTP client", http::shutdownNow);
         return gateways.stream()
                 .map(each ->

@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Saturates three healthy members, and counts their reactions to faults that they do not have.
@@ -78,7 +77,7 @@ public record CalmRun(
 
     private void moveAway(FaultyCluster cluster) throws InterruptedException {
         FaultyMember leader;
-        try (var election = ClusterLeader.of(new Target(cluster.clientUrls(), Optional.empty()))) {
+        try (var election = ClusterLeader.of(Target.plain(cluster.clientUrls()))) {
             leader = cluster.members().get(election.awaitLeader());
         }
         FaultyMember far =
@@ -102,10 +101,7 @@ public record CalmRun(
                         });
             }
             var connections =
-                    closer.add(
-                            Connections.open(
-                                    new Target(cluster.clientUrls(), Optional.empty()),
-                                    CONNECTIONS));
+                    closer.add(Connections.open(Target.plain(cluster.clientUrls()), CONNECTIONS));
             Load puts = Loads.put(connections, new KeyGenerator("calm/", KEYS, VALUE_BYTES));
             return new LoadDriver(
                             puts,

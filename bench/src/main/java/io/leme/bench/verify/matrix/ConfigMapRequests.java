@@ -1,12 +1,10 @@
 package io.leme.bench.verify.matrix;
 
 import io.leme.bench.http.ApiEndpoint;
-import io.leme.machinery.pki.ClientTls;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -22,16 +20,7 @@ final class ConfigMapRequests implements AutoCloseable {
 
     ConfigMapRequests(ApiEndpoint endpoint) throws IOException {
         this.endpoint = endpoint;
-        try {
-            this.http =
-                    HttpClient.newBuilder()
-                            .proxy(HttpClient.Builder.NO_PROXY)
-                            .sslContext(
-                                    ClientTls.of(endpoint.trust().authorities(), endpoint.client()))
-                            .build();
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
+        this.http = endpoint.jdkClient(endpoint.client());
     }
 
     /// @return the key in the store, if the gateway has acknowledged the config map

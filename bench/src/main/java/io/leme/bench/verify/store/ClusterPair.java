@@ -14,7 +14,6 @@ import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatusRequest;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,10 +66,8 @@ final class ClusterPair implements AutoCloseable {
     private Side start(FaultyClusterSettings settings, String name)
             throws IOException, InterruptedException {
         FaultyCluster cluster = closer.add(FaultyCluster.start(settings, directory, name));
-        List<URI> urls =
-                cluster.members().stream().map(each -> each.address().clientUrl()).toList();
-        return new Side(
-                cluster, new StoreFaults(cluster, directory), closer.add(new SourceLinks(urls)));
+        SourceLinks links = closer.add(new SourceLinks(cluster.clientUrls()));
+        return new Side(cluster, new StoreFaults(cluster, directory), links);
     }
 
     private StoreUnderTest following(Side other) {

@@ -264,7 +264,7 @@ class RejoinTest {
 
     private Connections connect(int count) {
         List<URI> urls = members.stream().map(MemberAddress::clientUrl).toList();
-        return Connections.open(new Target(urls, Optional.empty()), count);
+        return Connections.open(Target.plain(urls), count);
     }
 
     private void awaitLine(int member, String text) throws Exception {
