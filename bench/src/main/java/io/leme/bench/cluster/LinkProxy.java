@@ -172,15 +172,8 @@ public final class LinkProxy implements AutoCloseable {
     }
 
     /// The bytes of one read; none stand for the end of the connection.
-    private static final class Chunk {
-        private final long dueAt;
-        private final byte[] bytes;
-
-        Chunk(long dueAt, byte[] bytes) {
-            this.dueAt = dueAt;
-            this.bytes = bytes;
-        }
-
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Chunk(long dueAt, byte[] bytes) {
         boolean isEnd() {
             return bytes.length == 0;
         }

@@ -1,7 +1,5 @@
 package io.leme.bench.compare;
 
-import io.grpc.CallOptions;
-import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.load.Connections;
@@ -98,14 +96,7 @@ public final class KeepAliveWorkload implements Workload, Load {
         }
 
         void open(Connections connections, int connection) {
-            requests =
-                    ClientCalls.asyncBidiStreamingCall(
-                            connections
-                                    .get(connection)
-                                    .newCall(
-                                            LeaseGrpc.getLeaseKeepAliveMethod(),
-                                            CallOptions.DEFAULT),
-                            this);
+            requests = LeaseGrpc.newStub(connections.get(connection)).leaseKeepAlive(this);
         }
 
         void send(Done done) {

@@ -96,8 +96,7 @@ final class ProductionWorkload implements Workload {
             throws IOException, InterruptedException {
         cluster.setRoundTrip(Duration.ofMillis(scenario.roundTripMillis()));
         if (scenario.kind() == ScenarioKind.ROLLING_RESTART) {
-            return new RollingRestart(cluster, connections, updates, progress)
-                    .run(pace, phases, meter);
+            return restartInTurn(pace, phases, meter);
         }
         try (var watchers =
                 WatchLoad.withPreviousValues(connections, keys, cluster.size(), phases)) {
@@ -113,43 +112,34 @@ final class ProductionWorkload implements Workload {
                         .with(Figure.EVENT_P99, events.latencyMillis(99));
     }
 
-    /// Workload of writes in an open loop while each member is stopped with SIGTERM and started
-    /// again. The next member follows one length of a measurement after the last one answers.
-    ///
-    /// @param progress receives a message for each member
-    record RollingRestart(
-            LocalCluster cluster, Connections connections, Load writes, Consumer<String> progress)
-            implements Workload {
-        @Override
-        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-                throws IOException, InterruptedException {
-            if (!(pace instanceof Pace.OpenLoop open)) {
-                throw new IllegalArgumentException(
-                        "a rolling restart needs an open loop, not " + pace);
-            }
-            try (BackgroundLoad load = BackgroundLoad.start(connections, writes, open)) {
-                Thread.sleep(phases.warmUp());
-                meter.start();
-                long start = System.nanoTime();
-                for (int member = 0; member < cluster.size(); member++) {
-                    cluster.stop(member);
-                    progress.accept(
-                            "  stopped member %d of %d".formatted(member + 1, cluster.size()));
-                    cluster.restart(member);
-                    load.reconnect();
-                    Thread.sleep(phases.measure());
-                }
-                meter.stop();
-                Duration gap = load.successes().longestGap(start, System.nanoTime());
-                return result(load.stop(), gap);
-            }
+    /// Writes in an open loop while each member is stopped with SIGTERM and started again. The next
+    /// member follows one length of a measurement after the last one answers.
+    private RunResult restartInTurn(Pace pace, Phases phases, ResourceMeter meter)
+            throws IOException, InterruptedException {
+        if (!(pace instanceof Pace.OpenLoop open)) {
+            throw new IllegalArgumentException("a rolling restart needs an open loop, not " + pace);
         }
+        try (BackgroundLoad load = BackgroundLoad.start(connections, updates, open)) {
+            Thread.sleep(phases.warmUp());
+            meter.start();
+            long start = System.nanoTime();
+            for (int member = 0; member < cluster.size(); member++) {
+                cluster.stop(member);
+                progress.accept("  stopped member %d of %d".formatted(member + 1, cluster.size()));
+                cluster.restart(member);
+                load.reconnect();
+                Thread.sleep(phases.measure());
+            }
+            meter.stop();
+            Duration gap = load.successes().longestGap(start, System.nanoTime());
+            return result(load.stop(), gap);
+        }
+    }
 
-        /// Counts no operations, because the CPU time of the processes that have ended is unknown.
-        private static RunResult result(Measurement all, Duration longestGap) {
-            return new RunResult(0, all, Figure.of(all))
-                    .with(Figure.LONGEST_GAP, longestGap.toNanos() / 1e6)
-                    .with(Figure.FAILED_PUTS, (double) all.failures());
-        }
+    /// Counts no operations, because the CPU time of the processes that have ended is unknown.
+    private static RunResult result(Measurement all, Duration longestGap) {
+        return new RunResult(0, all, Figure.of(all))
+                .with(Figure.LONGEST_GAP, longestGap.toNanos() / 1e6)
+                .with(Figure.FAILED_PUTS, (double) all.failures());
     }
 }

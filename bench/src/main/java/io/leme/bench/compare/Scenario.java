@@ -176,16 +176,13 @@ public record Scenario(
         if (text.startsWith(BESIDE + ":")) {
             return beside(Neighbour.of(text.substring(BESIDE.length() + 1)));
         }
-        boolean production =
-                ScenarioKind.of(text.split(":", 2)[0])
-                        .filter(ScenarioKind::isProduction)
-                        .isPresent();
+        Optional<ScenarioKind> kind = ScenarioKind.of(text.split(":", 2)[0]);
+        boolean production = kind.filter(ScenarioKind::isProduction).isPresent();
         Matcher form =
                 (production ? PRODUCTION_FORM : FORM).matcher(SHORT_FORMS.getOrDefault(text, text));
-        Optional<ScenarioKind> kind =
-                form.matches() ? ScenarioKind.of(form.group(1)) : Optional.empty();
-        Optional<String> size = form.matches() ? sizeOf(form) : Optional.empty();
-        if (kind.isEmpty() || (size.isPresent() && kind.get().size().isEmpty())) {
+        if (kind.isEmpty()
+                || !form.matches()
+                || (form.group(4) != null && kind.get().size().isEmpty())) {
             throw new IllegalArgumentException(
                     "a scenario is %s, not %s; %s"
                             .formatted(
@@ -200,13 +197,9 @@ public record Scenario(
                 kind.get(),
                 production ? PRODUCTION_MEMBERS : first,
                 Integer.parseInt(form.group(3)),
-                size.map(Integer::valueOf).orElse(kind.get().defaultSize()),
+                form.group(4) == null ? kind.get().defaultSize() : Integer.parseInt(form.group(4)),
                 production ? first : 0,
                 Neighbour.NOBODY);
-    }
-
-    private static Optional<String> sizeOf(Matcher form) {
-        return Optional.ofNullable(form.group(4));
     }
 
     /// Lists the kinds and the units of their sizes, for messages.

@@ -2,8 +2,6 @@ package io.leme.bench.compare;
 
 import io.leme.bench.cluster.LocalCluster;
 import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.compare.LeaderChangeWorkload.LeaderKills;
-import io.leme.bench.compare.LeaderChangeWorkload.LeaderTransfers;
 import io.leme.bench.load.Connections;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
@@ -77,12 +75,8 @@ final class Workloads {
                             connections, Connections.open(cluster.target(), 1), keys);
             case WATCHERS -> new ManyWatchersWorkload(cluster, connections, size, VALUE_BYTES);
             case LARGE -> new LargeStoreWorkload(cluster, connections, size, progress);
-            case FAILOVER ->
-                    new LeaderChangeWorkload(
-                            cluster, connections, keys, new LeaderKills(size, progress));
-            case MOVE_LEADER ->
-                    new LeaderChangeWorkload(
-                            cluster, connections, keys, new LeaderTransfers(size, progress));
+            case FAILOVER, MOVE_LEADER ->
+                    new LeaderChangeWorkload(scenario, cluster, connections, keys, progress);
             case START -> new StartupWorkload(cluster);
             case COLD -> new ColdPutWorkload(cluster, Loads.put(connections, keys));
         };
