@@ -116,9 +116,8 @@ final class LargeStoreWorkload implements Workload {
     }
 
     private double fill() throws InterruptedException {
-        int requests = Math.ceilDiv(keys.count(), Loads.PUTS_PER_TXN);
         long start = System.nanoTime();
-        FixedCountRun.of(Loads.fill(connections, keys), requests, FILLING_IN_FLIGHT)
+        Loads.fill(connections, keys, FILLING_IN_FLIGHT)
                 .require(
                         "filling the store",
                         Runnable::run,

@@ -6,7 +6,6 @@ import io.leme.bench.cluster.ResourceMeter;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.load.BackgroundLoad;
 import io.leme.bench.load.Connections;
-import io.leme.bench.load.FixedCountRun;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
@@ -134,11 +133,7 @@ public final class FollowRun {
     }
 
     private void fill(KeyGenerator all) throws InterruptedException {
-        FixedCountRun.of(
-                        Loads.fill(source, all),
-                        Math.ceilDiv(all.count(), Loads.PUTS_PER_TXN),
-                        FILLS_IN_FLIGHT)
-                .require("filling the source");
+        Loads.fill(source, all, FILLS_IN_FLIGHT).require("filling the source");
     }
 
     /// @param acknowledged receives the revisions of the puts after the warm-up

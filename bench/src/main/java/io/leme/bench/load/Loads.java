@@ -41,24 +41,25 @@ public final class Loads {
 
     /// Puts every key once: request number n puts the keys n * 100 to n * 100 + 99, in one
     /// transaction.
-    public static Load fill(Connections connections, KeyGenerator keys) {
-        return GrpcLoad.of(
-                connections,
-                KVGrpc.getTxnMethod(),
-                sequence -> {
-                    long first = sequence * PUTS_PER_TXN;
-                    return puts(
-                            keys,
-                            LongStream.range(first, Math.min(keys.count(), first + PUTS_PER_TXN)));
-                });
+    public static FixedCountRun fill(Connections connections, KeyGenerator keys, int inFlight) {
+        Load load =
+                GrpcLoad.of(
+                        connections,
+                        KVGrpc.getTxnMethod(),
+                        sequence -> {
+                            long first = sequence * PUTS_PER_TXN;
+                            return puts(
+                                    keys,
+                                    LongStream.range(
+                                            first, Math.min(keys.count(), first + PUTS_PER_TXN)));
+                        });
+        return FixedCountRun.of(load, Math.ceilDiv(keys.count(), PUTS_PER_TXN), inFlight);
     }
 
     /// Sends all requests of [#fill], and waits for them.
     public static void putAll(Connections connections, KeyGenerator keys)
             throws InterruptedException {
-        int requests = Math.ceilDiv(keys.count(), PUTS_PER_TXN);
-        FixedCountRun.of(fill(connections, keys), requests, FILLING_IN_FLIGHT)
-                .require("filling the store");
+        fill(connections, keys, FILLING_IN_FLIGHT).require("filling the store");
     }
 
     /// Puts 100 keys that are far apart in each transaction. All requests together put no key
