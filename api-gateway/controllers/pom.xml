@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>io.leme</groupId>
-    <artifactId>leme</artifactId>
+    <artifactId>leme-gateway-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>leme-gateway-controllers</artifactId>
@@ -28,23 +27,6 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The tests of other modules use its fixtures. -->
-          <execution>
-            <id>fixtures</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
     <profile>
       <id>tests</id>
@@ -62,27 +44,19 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-machinery</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-registry</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-storage</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.leme</groupId>
-          <artifactId>leme-fixtures</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

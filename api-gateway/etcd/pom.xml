@@ -59,21 +59,18 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-base</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-machinery</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-storage</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

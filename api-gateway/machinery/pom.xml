@@ -6,9 +6,8 @@
 
   <parent>
     <groupId>io.leme</groupId>
-    <artifactId>leme</artifactId>
+    <artifactId>leme-gateway-parent</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>leme-gateway-machinery</artifactId>
@@ -102,36 +101,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The tests of other modules use its fixtures. -->
-          <execution>
-            <id>fixtures</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.leme</groupId>
-          <artifactId>leme-fixtures</artifactId>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

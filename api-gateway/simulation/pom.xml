@@ -40,7 +40,6 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-controllers</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
@@ -52,21 +51,18 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-machinery</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-registry</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-storage</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -39,14 +39,12 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-base</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-gateway-machinery</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -39,7 +39,6 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-store-state</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

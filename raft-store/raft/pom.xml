@@ -55,7 +55,6 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-store-api</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>

@@ -91,21 +91,18 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-store-api</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-store-config</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-store-state</artifactId>
-          <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
         </dependency>
