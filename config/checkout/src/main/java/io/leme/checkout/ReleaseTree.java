@@ -89,6 +89,8 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
             train();
             resetTimes();
         }
+        // Whatever the umask, every user can run the release, and only its owner can change it.
+        checkout.run("chmod", "-R", "a+rX,go-w", folder());
     }
 
     /// A wrong runtime would otherwise be noticed only on the machine where it fails to start.
