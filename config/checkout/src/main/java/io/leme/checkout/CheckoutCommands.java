@@ -19,7 +19,7 @@ final class CheckoutCommands {
                             target/test-results. NAME is a folder of modules, or a CLASS or
                             CLASS#METHOD of any tier; only the modules that it needs are built.
                             Set a system property with -Dleme.NAME=VALUE. With any other flag,
-                            such as -pl or -Dtest, Maven runs the tests and receives the flags.
+                            such as -pl or -Dtest, Maven runs all tiers and receives the flags.
                             $ leme test raft-store/state
                             $ leme test 'Watch*Test'
                             --all  Also run slow tests, and those that start servers, clusters or

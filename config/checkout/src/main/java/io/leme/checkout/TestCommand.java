@@ -12,6 +12,9 @@ import java.util.List;
 record TestCommand(Checkout checkout, CommandLine line) {
     private static final String CLASS = "[^-a-z./].*";
 
+    /// The tags of the tests that `--all` adds, unless they are stories.
+    private static final String LONG_TESTS = "cluster|interleavings|process|server|slow";
+
     /// Fuzzing needs Maven, because Jazzer is only on its class path.
     private static final String FOR_RUNNER =
             "(-Dleme\\.(?!fuzz\\.seconds=)|-Dtranscript\\.|[^-]).*";
@@ -27,7 +30,7 @@ record TestCommand(Checkout checkout, CommandLine line) {
         // The runner does both anyway.
         words.removeAll(List.of("-B", "--batch-mode", "-fae", "--fail-at-end"));
         if (!words.stream().allMatch(word -> word.matches(FOR_RUNNER))) {
-            return runWithMaven(tier, words);
+            return runWithMaven(tier.isEmpty() ? "--all" : tier, words);
         }
         if (line.isOn("--coverage")) {
             return runWithMaven(tier, asMavenOptions(words));
@@ -50,23 +53,29 @@ record TestCommand(Checkout checkout, CommandLine line) {
 
     private int runWithMaven(String tier, List<String> words)
             throws IOException, InterruptedException {
-        var excluded = new ArrayList<>(line.all("--without"));
-        switch (tier) {
-            case "--all" -> words.add("-Dgroups=any()|none()");
-            case "--quick" -> excluded.add("story");
-            case "--rest" ->
-                    throw new UsageException(
-                            "--rest can't be combined with --coverage or options of Maven");
-            default -> {}
-        }
-        if (!excluded.isEmpty()) {
-            words.add("-DexcludedGroups=" + String.join(",", excluded));
-        }
+        List<String> tags = tagOptions(tier, line.all("--without"));
         List<String> goals =
                 line.isOn("--coverage")
                         ? List.of("jacoco:prepare-agent", "package", "jacoco:report")
                         : List.of("package");
-        return checkout.process("./mvnw", "-Pquick", words, goals).start().waitFor();
+        // Maven takes the last value of a property, so the user's options follow ours.
+        return checkout.process("./mvnw", "-Pquick", tags, words, goals).start().waitFor();
+    }
+
+    /// Surefire's options for a tier. Without a tier, the POM selects the tests.
+    static List<String> tagOptions(String tier, List<String> without) {
+        var options = new ArrayList<String>();
+        var excluded = new ArrayList<>(without);
+        switch (tier) {
+            case "--all" -> options.add("-Dgroups=any()|none()");
+            case "--rest" -> options.add("-Dgroups=!story&(" + LONG_TESTS + ")");
+            case "--quick" -> excluded.add("story|" + LONG_TESTS);
+            default -> {}
+        }
+        if (!excluded.isEmpty()) {
+            options.add("-DexcludedGroups=" + String.join(",", excluded));
+        }
+        return options;
     }
 
     /// Unless classes are named, Maven also tests the modules below the selected ones.
