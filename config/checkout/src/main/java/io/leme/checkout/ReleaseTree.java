@@ -72,6 +72,8 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
         }
         new IncrementalBuild(checkout).program("all");
         say("packing " + name() + " ...");
+        // `leme image` takes the folder for complete if the archive is up to date.
+        Files.deleteIfExists(archive());
         Checkout.delete(folder());
         copyPrograms(folder());
         Path java = folder().resolve("runtime");
