@@ -13,6 +13,7 @@ import java.util.concurrent.ThreadFactory;
 final class BlockedThreads {
     private static final long NOT_RUNNABLE = -1;
 
+    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private final Map<Thread, Long> processorNanos = new ConcurrentHashMap<>();
 
     /// Watches the threads that the result creates.
@@ -40,8 +41,7 @@ final class BlockedThreads {
         return blocked;
     }
 
-    private static long measure(Thread thread) {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    private long measure(Thread thread) {
         return thread.getState() == Thread.State.RUNNABLE && threads.isThreadCpuTimeSupported()
                 ? threads.getThreadCpuTime(thread.threadId())
                 : NOT_RUNNABLE;

@@ -126,7 +126,7 @@ public final class RatisReadIndex implements ReadIndex {
         long now = ticker.nanos();
         batcher.expire(now);
         OwnRequest own = ownRequest;
-        if (own != null && own.untilNanos - now <= 0) {
+        if (own != null && !own.index.isDone() && own.untilNanos - now <= 0) {
             var _ = own.index.completeExceptionally(new TimeoutException());
         }
     }

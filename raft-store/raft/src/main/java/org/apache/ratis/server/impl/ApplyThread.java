@@ -7,6 +7,8 @@ import org.apache.ratis.util.AwaitForSignal;
 
 /// Gives access to Ratis' private thread that applies entries.
 public final class ApplyThread {
+    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
     private ApplyThread() {}
 
     /// Replaces the signal with which it waits for commits. Called once, when the server has
@@ -18,9 +20,8 @@ public final class ApplyThread {
     /// The processor time that it has taken; -1 where the JVM does not measure it.
     public static long processorNanos(RaftServer.Division division) {
         var thread = (Thread) RatisInternals.APPLY_THREAD.get(updater(division));
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        return threads.isThreadCpuTimeSupported()
-                ? threads.getThreadCpuTime(thread.threadId())
+        return THREADS.isThreadCpuTimeSupported()
+                ? THREADS.getThreadCpuTime(thread.threadId())
                 : -1;
     }
 
