@@ -33,7 +33,6 @@ public final class QuorumWatchdog {
     private final RaftClock clock;
     private final ElectionTimeout timeout;
     private long excusedUntilNanos;
-    private @Nullable RaftConfiguration lastConfiguration;
     private Set<RaftPeerId> voters = Set.of();
     private @Nullable LeaderTerm endedTerm;
     private long endedNanos;
@@ -55,7 +54,10 @@ public final class QuorumWatchdog {
     public void check() {
         long now = clock.nanos();
         RaftConfiguration configuration = division.getRaftConf();
-        excuseNewVoters(configuration, now);
+        if (!Quorum.voters(configuration).equals(voters)) {
+            voters = Quorum.voters(configuration);
+            excusedUntilNanos = now + 2 * timeout.nanos();
+        }
         LeaderTerm term = observer.lastTerm().orElse(null);
         if (term == null
                 || !division.getInfo().isLeader()
@@ -71,15 +73,6 @@ public final class QuorumWatchdog {
             case ASK_AGAIN -> term.appenders().forEach(LogAppender::triggerHeartbeat);
             case HAS_QUORUM -> {}
         }
-    }
-
-    @SuppressWarnings("ReferenceEquality") // Ratis replaces a configuration to change it.
-    private void excuseNewVoters(RaftConfiguration configuration, long now) {
-        if (configuration != lastConfiguration && !Quorum.voters(configuration).equals(voters)) {
-            voters = Quorum.voters(configuration);
-            excusedUntilNanos = now + 2 * timeout.nanos();
-        }
-        lastConfiguration = configuration;
     }
 
     /// Steps down although a quorum answers. Called on the thread of [#check], which repeats the
