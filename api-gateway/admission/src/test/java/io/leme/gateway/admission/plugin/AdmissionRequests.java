@@ -1,6 +1,7 @@
 package io.leme.gateway.admission.plugin;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
+
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
@@ -8,7 +9,6 @@ import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /// Requests for tests that call a plugin directly. The short forms are requests of the gateway for
@@ -63,13 +63,5 @@ public final class AdmissionRequests {
                 false,
                 _ -> {},
                 JsonNodeFactory.instance::objectNode);
-    }
-
-    static ObjectNode tree(String json) {
-        try {
-            return (ObjectNode) new ObjectMapper().readTree(json.replace('\'', '"'));
-        } catch (IOException broken) {
-            throw new AssertionError(broken);
-        }
     }
 }

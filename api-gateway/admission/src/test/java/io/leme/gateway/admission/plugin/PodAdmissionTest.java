@@ -1,6 +1,6 @@
 package io.leme.gateway.admission.plugin;
 
-import static io.leme.gateway.admission.plugin.AdmissionRequests.tree;
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,6 @@
 package io.leme.gateway.admission.plugin;
 
+import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.registry.CatalogLookup;
@@ -120,7 +121,7 @@ class ResourceUsageTest {
         Map<String, BigDecimal> usage =
                 ResourceUsage.of(
                         new GroupResource("", plural),
-                        AdmissionRequests.tree(object),
+                        tree(object),
                         new CatalogLookup(() -> new ResourceCatalog(List.of())));
         return usage.entrySet().stream()
                 .collect(
