@@ -134,7 +134,7 @@ public abstract class ClusterFixture {
         return run(GATEWAY, component);
     }
 
-    /// Starts a component in a gateway with other features, aggregated servers or device selectors.
+    /// Starts a component with the given feature gates, aggregated APIs and device selectors.
     protected ControllerContext run(
             GatewayFacilities gateway, Consumer<ControllerContext> component) {
         var parts =
@@ -326,7 +326,7 @@ public abstract class ClusterFixture {
         throw new AssertionError("pods keep being created");
     }
 
-    /// Plays the kubelet that ends a pod.
+    /// Deletes a pod at once, as a kubelet does after its containers have stopped.
     protected void removePod(String name) {
         admin.deleteNow(get(ApiKind.POD, name));
         settle();

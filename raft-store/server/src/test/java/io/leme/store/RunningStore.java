@@ -58,7 +58,7 @@ public final class RunningStore implements AutoCloseable {
         return store;
     }
 
-    /// With a server certificate from `certificates`, whose authority it also trusts for clients.
+    /// Starts a member with TLS. The CA of `certificates` signs server and client certificates.
     static RunningStore startWithTls(Path directory, TestCertificates certificates, String... more)
             throws Exception {
         Identity server = certificates.issue("server");

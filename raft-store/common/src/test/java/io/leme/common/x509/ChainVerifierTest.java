@@ -45,7 +45,8 @@ class ChainVerifierTest {
                 .withMessage("x509: certificate signed by unknown authority");
     }
 
-    /// An unchecked exception would be an error of the server, and no refusal.
+    /// The parser must throw only CertificateException, because any other exception would become a
+    /// server error instead of a rejected certificate.
     @Test
     void aDamagedCertificateIsReadOrRefused() throws Exception {
         byte[] intact =

@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 
-/// Both plugins for webhooks, and a server that plays the webhooks.
+/// Sets up the mutating and validating webhook plugins, and a server that answers their calls.
 abstract class WebhookFixture extends AdmissionFixture {
     final RequestMetrics metrics = new RequestMetrics(() -> 0);
     private final WebhookContext context =

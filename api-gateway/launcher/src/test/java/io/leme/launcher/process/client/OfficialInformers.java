@@ -37,7 +37,7 @@ final class OfficialInformers {
         return versions;
     }
 
-    /// Tells a witness what an informer tells.
+    /// Passes an informer's events to a [Witness].
     record Handler(Witness witness) implements ResourceEventHandler<V1ConfigMap> {
         @Override
         public void onAdd(V1ConfigMap map) {

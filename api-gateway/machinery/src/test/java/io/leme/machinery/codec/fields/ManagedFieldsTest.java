@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/// Who owns what after each write, what applying changes, and what a write leaves as text.
+/// Tests field ownership after updates and server-side apply, and that writes leave unchanged
+/// fields unparsed.
 class ManagedFieldsTest {
     private static final String WEB =
             "{'metadata':{'name':'a'},'spec':{'replicas':2,'template':{'spec':{'containers':"
