@@ -70,7 +70,12 @@ final class KeyListCache {
         } else if (RecentPages.hasShortBounds(range) && collecting.compareAndSet(false, true)) {
             try {
                 var copy = new CopyingSink(sink);
-                scan.accept(copy);
+                if (at.revision() == at.window().current()) {
+                    // The next request gets the list, so its values would only take up memory.
+                    at.keys().scanLatest(range, MIN_KEYS, new RangeQuery.KeysOnlySink(copy));
+                } else {
+                    scan.accept(copy);
+                }
                 put(range, new KeyList(at.revision(), copy.kvs, copy.bytes));
             } finally {
                 collecting.set(false);

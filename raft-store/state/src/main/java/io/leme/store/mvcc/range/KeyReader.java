@@ -120,6 +120,27 @@ public final class KeyReader {
         return new LatestCursor(rows.cursor(Table.LIVE, from, until), rows);
     }
 
+    /// Passes the latest versions of the keys in `range` to `sink`, and adds only the first
+    /// `cachedKeys` of them, at least one, to the block cache.
+    void scanLatest(KeyInterval range, int cachedKeys, KeySink sink) {
+        Bytes from;
+        try (KeyCursor first = latest(range)) {
+            for (int i = 0; i < cachedKeys; i++) {
+                if (!first.next()) {
+                    return;
+                }
+                first.passTo(sink);
+            }
+            from = first.key().successor();
+        }
+        Bytes until = range.upperBound().orElse(null);
+        try (var rest = new LatestCursor(rows.scan(Table.LIVE, from, until), rows)) {
+            while (rest.next()) {
+                rest.passTo(sink);
+            }
+        }
+    }
+
     /// The versions of the keys in `range` that are visible at `revision`. The caller closes the
     /// cursor.
     public KeyCursor at(KeyInterval range, long revision) {

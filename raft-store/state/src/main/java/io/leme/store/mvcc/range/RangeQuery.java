@@ -334,7 +334,7 @@ public final class RangeQuery {
     }
 
     /// Passes keys on with empty values, and reads no separate value.
-    private record KeysOnlySink(KeySink target) implements KeySink {
+    record KeysOnlySink(KeySink target) implements KeySink {
         private static final ByteBuffer NO_VALUE = ByteBuffer.allocate(0);
 
         @Override

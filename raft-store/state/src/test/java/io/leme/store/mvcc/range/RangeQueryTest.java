@@ -19,9 +19,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// In which order rows are read and keys are handed over. What is answered, the model shows.
 final class RangeQueryTest {
@@ -77,6 +80,36 @@ final class RangeQueryTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {255, 256, 257, 600})
+    void aListOfKeysAddsOnlyItsFirstRowsToTheBlockCache(int count) {
+        List<String> names = IntStream.range(0, count).mapToObj("%03d"::formatted).toList();
+        var range = new KeyInterval(Bytes.utf8("0"), Bytes.utf8(names.getLast()).successor());
+        var request =
+                new Range(
+                        range,
+                        0,
+                        0,
+                        SortOrder.NONE,
+                        SortTarget.KEY,
+                        true,
+                        false,
+                        RevisionBounds.NONE);
+        try (Backend backend = HeapBackend.open(root)) {
+            for (String name : names) {
+                CompactionSweepTest.change(
+                        backend, keys -> keys.put(StateUnderTest.put(name, "1")));
+            }
+            var keys = new KeyReader(new Noted(backend));
+
+            var answer = new RangeQuery(keys, request, count + 1, new RecentPages()).run();
+
+            assertThat(answer.kvs()).map(kv -> kv.key() + "" + kv.value()).isEqualTo(names);
+            assertThat(answer.count()).isEqualTo(count);
+            assertThat(steps).hasSize(Math.min(count, 256));
+        }
+    }
+
     private static Range page(KeyInterval keys, long revision) {
         return new Range(
                 keys,
@@ -124,6 +157,11 @@ final class RangeQueryTest {
         @Override
         public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
             return new NotedCursor(rows.cursor(table, from, until));
+        }
+
+        @Override
+        public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
+            return table == Table.LIVE ? rows.scan(table, from, until) : cursor(table, from, until);
         }
     }
 
