@@ -34,6 +34,7 @@ class LeaseStormTest {
     private static final int LEASES = Integer.getInteger("leme.leases", 0);
     private static final long TTL_SECONDS = Long.getLong("leme.leases.ttl", 120);
     private static final Duration BOUND = Duration.ofSeconds(120 + TTL_SECONDS);
+    private static final int LEASES_PER_TERM = 10_000;
     private static final int AT_ONCE = 64;
     private static final int KEYS_IN_TXN = 100;
 
@@ -47,10 +48,14 @@ class LeaseStormTest {
     void putsGoOnWhileAllLeasesEndAtOnce() throws Exception {
         try (var cluster = Cluster.start(ClusterPlan.of(Program.subject(), 3), "lease-storm")) {
             Member leader = cluster.awaitLeader();
-            grant(leader);
-            attach(leader);
-            Member next = Members.moveLeader(cluster);
-            Member asked = cluster.others(next).getFirst();
+            // Each move renews the earlier leases, which would otherwise expire on a slow machine.
+            for (int first = 1; first <= LEASES; first += LEASES_PER_TERM) {
+                int last = Math.min(first + LEASES_PER_TERM - 1, LEASES);
+                grant(leader, first, last);
+                attach(leader, first, last);
+                leader = Members.moveLeader(cluster);
+            }
+            Member asked = cluster.others(leader).getFirst();
 
             Eventually.eventually(BOUND, "the first leases end", () -> count(asked) < LEASES);
             assertThat(putsUntilAllHaveEnded(asked)).isGreaterThan(PUTS_BETWEEN);
@@ -58,10 +63,11 @@ class LeaseStormTest {
         }
     }
 
-    private static void grant(Member member) throws InterruptedException, ExecutionException {
+    private static void grant(Member member, int first, int last)
+            throws InterruptedException, ExecutionException {
         try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
             var grants =
-                    LongStream.rangeClosed(1, LEASES)
+                    LongStream.rangeClosed(first, last)
                             .mapToObj(lease -> threads.submit(() -> grant(member, lease)))
                             .toList();
             for (var grant : grants) {
@@ -78,10 +84,10 @@ class LeaseStormTest {
         }
     }
 
-    private static void attach(Member member) {
-        for (int first = 1; first <= LEASES; first += KEYS_IN_TXN) {
+    private static void attach(Member member, int first, int last) {
+        for (int from = first; from <= last; from += KEYS_IN_TXN) {
             var txn = TxnRequest.newBuilder();
-            for (int i = first; i < Math.min(first + KEYS_IN_TXN, LEASES + 1); i++) {
+            for (int i = from; i < Math.min(from + KEYS_IN_TXN, last + 1); i++) {
                 var put =
                         PutRequest.newBuilder()
                                 .setKey(KEYS.concat(ByteString.copyFromUtf8("" + i)))
