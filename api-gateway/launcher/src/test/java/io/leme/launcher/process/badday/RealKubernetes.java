@@ -109,6 +109,9 @@ final class RealKubernetes implements StoryCluster {
         start(
                 "kube-scheduler",
                 "--secure-port=0",
+                // It can miss that a new volume became available, and would then retry the pod
+                // only after five minutes.
+                "--pod-max-in-unschedulable-pods-duration=5s",
                 "--config=" + Files.writeString(folder.resolve("scheduler.yaml"), config));
     }
 
