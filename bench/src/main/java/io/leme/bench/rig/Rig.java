@@ -202,7 +202,8 @@ public final class Rig implements AutoCloseable {
         return control.run("kubectl " + command, arguments);
     }
 
-    /// Runs a kubectl command that waits. Its failure shows the pods and the warnings.
+    /// Runs a kubectl command that waits. Its failure shows the pods, the warnings, and the logs of
+    /// pods that are not ready.
     void await(String command) throws IOException, InterruptedException {
         try {
             kubectl(command, "--timeout=5m");
@@ -210,8 +211,14 @@ public final class Rig implements AutoCloseable {
             String state =
                     control.run(
                             "sh -c",
-                            "exec 2>&1; kubectl get pods -A -o wide;"
-                                    + " kubectl events -A --types Warning; :");
+                            """
+                            exec 2>&1
+                            kubectl get pods -A -o wide
+                            kubectl events -A --types Warning
+                            kubectl get pods -A | grep ' 0/' | head -3 | while read -r ns pod _; do
+                              kubectl logs --prefix --tail 30 -n "$ns" "$pod" || :
+                            done
+                            """);
             throw new IOException(failure.getMessage() + "\n" + state, failure);
         }
     }
