@@ -1,10 +1,9 @@
 package io.leme.store.ratis.leadership;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
@@ -25,11 +24,10 @@ final class Quorum {
 
     /// All voting members, old and new.
     static Set<RaftPeerId> voters(RaftConfiguration configuration) {
-        return Stream.concat(
-                        configuration.getCurrentPeers().stream(),
-                        configuration.getPreviousPeers().stream())
-                .map(RaftPeer::getId)
-                .collect(Collectors.toSet());
+        Set<RaftPeerId> ids = new HashSet<>();
+        configuration.getCurrentPeers().forEach(peer -> ids.add(peer.getId()));
+        configuration.getPreviousPeers().forEach(peer -> ids.add(peer.getId()));
+        return ids;
     }
 
     static boolean isOnlyVoter(RaftConfiguration configuration, RaftPeerId self) {

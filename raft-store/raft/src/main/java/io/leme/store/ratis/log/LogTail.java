@@ -30,7 +30,7 @@ public final class LogTail {
     private static final int ENTRY_OVERHEAD_BYTES = 128;
 
     /// A file is renamed when it is closed, and a listing at that moment may miss it.
-    private static final int ATTEMPTS = 3;
+    private static final int ATTEMPTS = 4;
 
     private final Path directory;
     private Place next = new Place(-1, -1, 0);
@@ -118,11 +118,11 @@ public final class LogTail {
         return left;
     }
 
-    /// Saves a listing of the directory, whose cost grows with the log. Only a closed segment keeps
-    /// its name.
+    /// Saves a listing of the directory, whose cost grows with the log. If the segment was closed
+    /// meanwhile, its file is not found, and the next attempt lists the directory.
     private boolean isInLastSegment(long index) {
         return lastSegment
-                .filter(known -> known.first() <= index && index <= known.last().orElse(-1))
+                .filter(known -> known.first() <= index && index <= known.last().orElse(index))
                 .isPresent();
     }
 
