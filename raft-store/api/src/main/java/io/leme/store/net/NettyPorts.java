@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -15,6 +16,18 @@ import java.util.stream.Stream;
 
 /// Sets up and ends connections in the same way for clients and peers.
 public final class NettyPorts {
+    /// Drops the bytes that a decoder has read before its buffer grows. Netty would copy them
+    /// along, and in a long message nearly every read ends inside a frame.
+    public static final ByteToMessageDecoder.Cumulator COMPACTING_CUMULATOR =
+            (allocator, held, arrived) -> {
+                if (arrived.readableBytes() > held.maxFastWritableBytes()
+                        && held.refCnt() == 1
+                        && !held.isReadOnly()) {
+                    held.discardReadBytes();
+                }
+                return ByteToMessageDecoder.MERGE_CUMULATOR.cumulate(allocator, held, arrived);
+            };
+
     private NettyPorts() {}
 
     public static EventLoopGroup eventLoops(String name, int threads) {

@@ -2,6 +2,7 @@ package io.leme.store.ratis.transport;
 
 import io.leme.store.error.GrpcCode;
 import io.leme.store.net.EmptyFlushFilter;
+import io.leme.store.net.NettyPorts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -91,6 +92,7 @@ final class PeerConnection extends Http2EventAdapter {
                         .gracefulShutdownTimeoutMillis(0)
                         .frameListener(this)
                         .build();
+        http2.setCumulator(NettyPorts.COMPACTING_CUMULATOR);
         state.addListener(this);
         liveness = new Liveness(loop.pingInterval(), this::ping, this::onSilence, loop.ticker());
         channel.pipeline()

@@ -1,22 +1,27 @@
 package io.leme.store.ratis.transport;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.pem.PemFile;
 import io.leme.store.TestCertificates;
 import io.leme.store.net.HeapSslHandler;
+import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.ImmediateExecutor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import javax.net.ssl.SSLException;
@@ -25,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HeapSslHandlerTest {
     private final UnpooledByteBufAllocator buffers = new UnpooledByteBufAllocator(true);
@@ -75,7 +81,112 @@ class HeapSslHandlerTest {
         assertThat(buffers.metric().usedHeapMemory()).isZero();
     }
 
+    @Test
+    void writesOfOneFlushShareARecordAndCompleteWithIt() throws IOException {
+        connect("TLSv1.3");
+        ChannelFuture first = server.write(text("one "));
+        ChannelFuture second = server.write(Unpooled.wrappedBuffer(text("two "), text("three")));
+        assertThat(first.isDone()).isFalse();
+
+        server.flush();
+        client.writeInbound(Unpooled.wrappedBuffer(drain(server.outboundMessages())));
+
+        assertThat(List.of(first, second)).allMatch(ChannelFuture::isSuccess);
+        assertThat(client.inboundMessages()).hasSize(1);
+        assertThat(drain(client.inboundMessages())).asString(UTF_8).isEqualTo("one two three");
+    }
+
+    /// In TLS 1.3 a further handshake replaces the keys.
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+    void writesKeepTheirOrderDuringHandshakes(String version) throws IOException {
+        beginHandshake(version);
+        var sent = new ByteArrayOutputStream();
+        var random = new Random(version.hashCode());
+        for (int step = 0; step < 300; step++) {
+            byte[] message = new byte[random.nextInt(random.nextInt(8) == 0 ? 100_000 : 500)];
+            random.nextBytes(message);
+            sent.writeBytes(message);
+            var _ = client.write(Unpooled.wrappedBuffer(message));
+            if (random.nextInt(3) == 0) {
+                client.flush();
+                exchangeOnce();
+            }
+            if (step % 50 == 49) {
+                client.pipeline().get(SslHandler.class).engine().beginHandshake();
+            }
+        }
+        client.flush();
+        exchange();
+
+        assertThat(drain(server.inboundMessages())).isEqualTo(sent.toByteArray());
+    }
+
+    @Test
+    void writesWithoutAFlushMakeTheChannelUnwritable() throws IOException {
+        connect("TLSv1.3");
+        for (int i = 0; i < 200; i++) {
+            var _ = server.write(Unpooled.wrappedBuffer(new byte[1000]));
+        }
+
+        assertThat(server.isWritable()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCloseFailsAndReleasesWritesWithoutAFlush(boolean abrupt) throws IOException {
+        connect("TLSv1.3");
+        ByteBuf message = text("late");
+        ChannelFuture write = server.write(message);
+
+        var _ = abrupt ? server.pipeline().firstContext().close() : server.pipeline().close();
+        server.runPendingTasks();
+
+        assertThat(server.isOpen()).isFalse();
+        assertThat(write.cause()).isNotNull();
+        assertThat(message.refCnt()).isZero();
+    }
+
+    @Test
+    void aWriteThatGetsNoBufferClosesTheConnection() throws IOException {
+        connect("TLSv1.3");
+        server.config().setAllocator(new ExhaustedAllocator());
+        ByteBuf message = text("lost");
+
+        ChannelFuture write = server.writeAndFlush(message);
+
+        assertThat(write.cause()).isInstanceOf(OutOfMemoryError.class);
+        assertThat(message.refCnt()).isZero();
+        assertThat(server.isOpen()).isFalse();
+    }
+
+    private static final class ExhaustedAllocator extends AbstractByteBufAllocator {
+        @Override
+        protected ByteBuf newHeapBuffer(int initialCapacity, int maxCapacity) {
+            return Unpooled.buffer(initialCapacity, maxCapacity);
+        }
+
+        @Override
+        protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
+            throw new OutOfMemoryError("no direct memory");
+        }
+
+        @Override
+        public boolean isDirectBufferPooled() {
+            return false;
+        }
+    }
+
+    private static ByteBuf text(String text) {
+        return Unpooled.copiedBuffer(text, UTF_8);
+    }
+
     private void connect(String version) throws IOException {
+        beginHandshake(version);
+        exchange();
+    }
+
+    private void beginHandshake(String version) throws IOException {
         var authority = new TestCertificates(directory);
         var own = authority.issue("peer");
         server.config().setAllocator(buffers);
@@ -90,10 +201,17 @@ class HeapSslHandlerTest {
                         .protocols(version)
                         .endpointIdentificationAlgorithm(null)
                         .trustManager(authority.authority().toFile()));
+    }
+
+    private void exchange() {
         while (!client.outboundMessages().isEmpty()) {
-            server.writeInbound(Unpooled.wrappedBuffer(drain(client.outboundMessages())));
-            client.writeInbound(Unpooled.wrappedBuffer(drain(server.outboundMessages())));
+            exchangeOnce();
         }
+    }
+
+    private void exchangeOnce() {
+        server.writeInbound(Unpooled.wrappedBuffer(drain(client.outboundMessages())));
+        client.writeInbound(Unpooled.wrappedBuffer(drain(server.outboundMessages())));
     }
 
     private static void secure(EmbeddedChannel channel, SslContextBuilder tls) throws SSLException {
