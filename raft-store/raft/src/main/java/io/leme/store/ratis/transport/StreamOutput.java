@@ -6,10 +6,14 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 
 /// Writes the frames of one stream of a connection.
@@ -18,6 +22,8 @@ import io.netty.handler.codec.http2.Http2Stream;
 final class StreamOutput {
     /// The memory of a waiting write beside its message: buffers, promises and queue entries.
     private static final int WRITE_BYTES = 512;
+
+    private static final Http2Flags NO_FLAGS = new Http2Flags();
 
     private final PeerConnection connection;
     private final ChannelHandlerContext context;
@@ -59,13 +65,40 @@ final class StreamOutput {
             writeHeaders(GrpcHeaders.response(), false);
         }
         int size = message.size();
-        ByteBuf bytes = context.alloc().ioBuffer(MessageReader.PREFIX_BYTES + size);
+        int length = MessageReader.PREFIX_BYTES + size;
+        ByteBuf bytes = context.alloc().ioBuffer(Http2CodecUtil.FRAME_HEADER_LENGTH + length);
+        Http2CodecUtil.writeFrameHeader(bytes, length, Http2FrameTypes.DATA, NO_FLAGS, stream.id());
         bytes.writeByte(0).writeInt(size);
-        message.writeTo(bytes.internalNioBuffer(MessageReader.PREFIX_BYTES, size));
-        bytes.writerIndex(MessageReader.PREFIX_BYTES + size);
+        message.writeTo(bytes.internalNioBuffer(bytes.writerIndex(), size));
+        bytes.writerIndex(bytes.writerIndex() + size);
         ChannelPromise written = countedPromise(size).addListener(_ -> done.run());
-        var _ = encoder.writeData(context, stream.id(), bytes, 0, false, written);
+        if (tryTakeWindow(length)) {
+            var _ = context.write(bytes, written);
+        } else {
+            bytes.skipBytes(Http2CodecUtil.FRAME_HEADER_LENGTH);
+            var _ = encoder.writeData(context, stream.id(), bytes, 0, false, written);
+        }
         connection.flushSoon();
+    }
+
+    /// Charges one frame to the windows if it need not wait. It then bypasses the queue of Netty's
+    /// flow controller, which costs more than encrypting a small message.
+    private boolean tryTakeWindow(int length) {
+        Http2RemoteFlowController windows = encoder.flowController();
+        Http2Stream whole = encoder.connection().connectionStream();
+        if (length > Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE
+                || length > Math.min(windows.windowSize(stream), windows.windowSize(whole))
+                || windows.hasFlowControlled(stream)
+                || !context.channel().isWritable()) {
+            return false;
+        }
+        try {
+            windows.incrementWindowSize(stream, -length);
+            windows.incrementWindowSize(whole, -length);
+            return true;
+        } catch (Http2Exception overflow) {
+            throw new IllegalStateException("a window that shrinks cannot overflow", overflow);
+        }
     }
 
     void complete() {

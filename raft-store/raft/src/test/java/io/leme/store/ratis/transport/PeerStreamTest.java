@@ -9,6 +9,7 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -109,6 +110,26 @@ class PeerStreamTest {
         assertThat(slow.awaitRoom()).isTrue();
         for (int i = 0; i < 12; i++) {
             assertThat(paused.next().length).isEqualTo(MEGABYTE.length);
+        }
+    }
+
+    @Test
+    void smallMessagesObeyTheWindowAndDoNotOvertakeLargeOnes() throws InterruptedException {
+        PeerStream slow = loopback.open(replies);
+        slow.send(OutboundMessage.of(bytes(".")));
+        Served paused = served.take();
+        paused.next();
+        int[] sizes = new Random(1).ints(2_000, 2, 17_000).toArray();
+        for (int size : sizes) {
+            slow.send(OutboundMessage.of(new byte[size]));
+        }
+        loopback.open(new Inbox()).send(OutboundMessage.of(new byte[20 << 20]));
+        assertThat(served.take().next().length).isEqualTo(20 << 20);
+        assertThat(slow.isReady()).isFalse();
+
+        mayGoOn.complete(null);
+        for (int size : sizes) {
+            assertThat(paused.next().length).isEqualTo(size);
         }
     }
 
