@@ -151,7 +151,7 @@ final class RatisServer implements AutoCloseable {
             InlineReplyExecutor.install(division);
             ClientCaches.disable(division);
             ConfigurationWrites.serialize(division);
-            PauseMonitor.logOnly(server);
+            PauseMonitor.disable(server);
             TransferControl.disableTimeouts(division);
             server.start();
             started = true;

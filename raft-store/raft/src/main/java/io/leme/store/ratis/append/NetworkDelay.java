@@ -21,6 +21,13 @@ public final class NetworkDelay {
     static final int SAMPLES = 3;
     static final Duration INTERVAL = Duration.ofMillis(250);
 
+    /// While the round trip stays the same, because under a light load these calls are a noticeable
+    /// part of all messages.
+    static final Duration STEADY_INTERVAL = Duration.ofSeconds(1);
+
+    /// A round trip may exceed the shortest by a half and by this, and still count as the same.
+    private static final Duration JITTER = Duration.ofMillis(3);
+
     /// A member that is down, or of an older release, is rarely called.
     static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
@@ -100,12 +107,16 @@ public final class NetworkDelay {
 
         synchronized void end(long begunNanos, long nowNanos, boolean answered) {
             calling = false;
-            dueNanos = begunNanos + (answered ? INTERVAL : AFTER_FAILURE).toNanos();
             if (answered) {
-                roundTrips[next] = nowNanos - begunNanos;
+                long latest = nowNanos - begunNanos;
+                boolean complete = roundTrips[next] != UNKNOWN;
+                roundTrips[next] = latest;
                 next = (next + 1) % SAMPLES;
+                boolean steady = complete && latest <= shortest() * 3 / 2 + JITTER.toNanos();
+                dueNanos = begunNanos + (steady ? STEADY_INTERVAL : INTERVAL).toNanos();
             } else {
                 Arrays.fill(roundTrips, UNKNOWN);
+                dueNanos = begunNanos + AFTER_FAILURE.toNanos();
             }
         }
 

@@ -1,8 +1,8 @@
 package org.apache.ratis.server.impl;
 
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.JvmPauseMonitor;
+import org.apache.ratis.util.TimeDuration;
 
 /// Lets a leader stay leader after its process was paused: by a signal, by the garbage collector,
 /// or because other processes took the processors.
@@ -17,15 +17,15 @@ import org.apache.ratis.util.JvmPauseMonitor;
 public final class PauseMonitor {
     private PauseMonitor() {}
 
-    /// Replaces the monitor by one that only logs pauses. Called once, before the server starts.
-    public static void logOnly(RaftServer server) {
-        JvmPauseMonitor logging =
+    /// Replaces the monitor by one that does nothing, and wakes once a day instead of three times a
+    /// second. Called once, before the server starts.
+    public static void disable(RaftServer server) {
+        JvmPauseMonitor idle =
                 JvmPauseMonitor.newBuilder()
                         .setName(server.getId())
-                        .setSleepDeviationThreshold(
-                                RaftServerConfigKeys.sleepDeviationThreshold(
-                                        server.getProperties()))
+                        .setSleepTime(TimeDuration.ONE_DAY)
+                        .setSleepDeviationThreshold(TimeDuration.ONE_DAY)
                         .build();
-        RatisInternals.PAUSE_MONITOR.set(server, logging);
+        RatisInternals.PAUSE_MONITOR.set(server, idle);
     }
 }

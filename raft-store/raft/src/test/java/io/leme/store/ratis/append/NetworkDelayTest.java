@@ -42,6 +42,22 @@ class NetworkDelayTest {
     }
 
     @Test
+    void aSteadyRoundTripIsMeasuredRarelyAndAChangedOneOften() {
+        for (int sample = 0; sample <= NetworkDelay.SAMPLES; sample++) {
+            measure(10);
+        }
+        assertThat(millis()).isEqualTo(10);
+        assertThat(calls).isEmpty();
+
+        ticker.advance(NetworkDelay.STEADY_INTERVAL);
+        for (int sample = 0; sample < NetworkDelay.SAMPLES; sample++) {
+            measure(40);
+        }
+
+        assertThat(millis()).isEqualTo(40);
+    }
+
+    @Test
     void aLeaderCountsTheFarthestMemberOfTheNearestQuorum() {
         route = new Route(List.of(1L, 2L, 3L, 4L), 2, 1);
         assertThat(millis()).isZero();

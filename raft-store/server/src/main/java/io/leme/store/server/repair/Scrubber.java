@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -44,9 +45,10 @@ public final class Scrubber implements AutoCloseable {
         public Duration apply(long bytes) {
             long quick = Math.min(bytes, quickBytesLeft);
             quickBytesLeft -= quick;
-            return Duration.ofSeconds(quick)
-                    .dividedBy(FIRST_SECOND_BYTES)
-                    .plus(Duration.ofSeconds(bytes - quick).dividedBy(BYTES_PER_SECOND));
+            double seconds =
+                    (double) quick / FIRST_SECOND_BYTES
+                            + (double) (bytes - quick) / BYTES_PER_SECOND;
+            return Duration.ofNanos((long) (seconds * TimeUnit.SECONDS.toNanos(1)));
         }
     }
 
