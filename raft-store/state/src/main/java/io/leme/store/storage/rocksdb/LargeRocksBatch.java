@@ -12,19 +12,29 @@ import org.rocksdb.WriteBatch;
 
 /// A batch of megabytes in native memory, outside the reach of the garbage collector. Rows are
 /// copied there one by one, through two direct buffers. The memory is freed when the batch is
-/// written.
+/// written. Only the thread that has created the batch may add to it.
 final class LargeRocksBatch implements Batch {
-    private static final int INITIAL_KEY_BYTES = 1 << 10;
-    private static final int INITIAL_VALUE_BYTES = 1 << 16;
+    private static final int INITIAL_BYTES = 1 << 10;
+
+    /// The thread that drains memtables keeps buffers up to this size, because each new one is
+    /// cleared first and freed only by a garbage collection.
+    private static final int MAX_KEPT_BYTES = 2 << 20;
+
+    private static final ThreadLocal<ByteBuffer> KEY = newKeptBuffer();
+    private static final ThreadLocal<ByteBuffer> VALUE = newKeptBuffer();
 
     private final Function<Table, Family> families;
     private final WriteBatch rows;
-    private ByteBuffer key = ByteBuffer.allocateDirect(INITIAL_KEY_BYTES);
-    private ByteBuffer value = ByteBuffer.allocateDirect(INITIAL_VALUE_BYTES);
+    private ByteBuffer key = KEY.get();
+    private ByteBuffer value = VALUE.get();
 
     LargeRocksBatch(Function<Table, Family> families, long bytes) {
         this.families = families;
         this.rows = new WriteBatch((int) Math.min(bytes, Integer.MAX_VALUE));
+    }
+
+    private static ThreadLocal<ByteBuffer> newKeptBuffer() {
+        return ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(INITIAL_BYTES));
     }
 
     WriteBatch rows() {
@@ -38,8 +48,8 @@ final class LargeRocksBatch implements Batch {
 
     @Override
     public void put(Table table, ByteBuffer newKey, ByteBuffer newValue) {
-        key = copyTo(key, newKey);
-        value = copyTo(value, newValue);
+        key = withRoom(key, newKey.remaining(), KEY).put(newKey).flip();
+        value = withRoom(value, newValue.remaining(), VALUE).put(newValue).flip();
         try {
             rows.put(families.apply(table).handle(), key, value);
         } catch (RocksDBException e) {
@@ -47,13 +57,15 @@ final class LargeRocksBatch implements Batch {
         }
     }
 
-    private static ByteBuffer copyTo(ByteBuffer buffer, ByteBuffer source) {
-        int length = source.remaining();
-        ByteBuffer target =
-                length <= buffer.capacity()
-                        ? buffer
-                        : ByteBuffer.allocateDirect(Math.max(length, 2 * buffer.capacity()));
-        return target.clear().put(source).flip();
+    private static ByteBuffer withRoom(ByteBuffer buffer, int bytes, ThreadLocal<ByteBuffer> kept) {
+        if (bytes <= buffer.capacity()) {
+            return buffer.clear();
+        }
+        ByteBuffer larger = ByteBuffer.allocateDirect(Math.max(bytes, 2 * buffer.capacity()));
+        if (larger.capacity() <= MAX_KEPT_BYTES) {
+            kept.set(larger);
+        }
+        return larger;
     }
 
     @Override
