@@ -50,15 +50,17 @@ record StoreTraining(LoadCommands options) {
                 leadership.moveTo(leader);
                 load(connections);
                 heavyJobs(connections);
+                compact(connections);
             }
             // The first member may have led from the start, and has then not taken over yet.
             leadership.moveTo(0);
-            compactAndSave(connections);
+            save(connections);
         }
         return 0;
     }
 
-    private static void compactAndSave(Connections connections) {
+    /// Writes take other branches for keys whose events are compacted, so the next role has some.
+    private static void compact(Connections connections) {
         var compaction =
                 CompactionRequest.newBuilder()
                         .setRevision(connections.revision(TIMEOUT) * 3 / 4)
@@ -67,6 +69,9 @@ record StoreTraining(LoadCommands options) {
                 KVGrpc.newBlockingStub(connections.get(0))
                         .withDeadlineAfter(TIMEOUT)
                         .compact(compaction.build());
+    }
+
+    private static void save(Connections connections) {
         MaintenanceGrpc.newBlockingStub(connections.get(0))
                 .withDeadlineAfter(TIMEOUT)
                 .snapshot(SnapshotRequest.getDefaultInstance())
