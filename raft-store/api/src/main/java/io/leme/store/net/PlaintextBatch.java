@@ -78,7 +78,7 @@ final class PlaintextBatch implements ChannelFutureListener {
             if (result.getStatus() != SSLEngineResult.Status.OK || result.bytesProduced() == 0) {
                 throw new SSLException("cannot encrypt: " + result);
             }
-            records.writeBytes(record.array(), 0, result.bytesProduced());
+            records.writeBytes(record.flip());
             left -= result.bytesConsumed();
         }
     }
