@@ -104,11 +104,12 @@ public final class HeapSslHandler extends SslHandler {
     }
 
     /// A failure closes the connection, because later writes must not follow a lost one.
+    @SuppressWarnings("IllegalCatch")
     private void send(ChannelHandlerContext context, PlaintextBatch full) {
         ChannelPromise sent = context.newPromise().addListener(full);
         try {
             var _ = context.write(full.encrypt(engine(), context.alloc()), sent);
-        } catch (SSLException | OutOfMemoryError failure) {
+        } catch (SSLException | RuntimeException | OutOfMemoryError failure) {
             var _ = context.close();
             sent.setFailure(failure);
         }
