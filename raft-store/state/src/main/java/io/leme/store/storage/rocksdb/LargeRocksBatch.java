@@ -61,7 +61,8 @@ final class LargeRocksBatch implements Batch {
         if (bytes <= buffer.capacity()) {
             return buffer.clear();
         }
-        ByteBuffer larger = ByteBuffer.allocateDirect(Math.max(bytes, 2 * buffer.capacity()));
+        int doubled = (int) Math.min(2L * buffer.capacity(), MAX_KEPT_BYTES);
+        ByteBuffer larger = ByteBuffer.allocateDirect(Math.max(bytes, doubled));
         if (larger.capacity() <= MAX_KEPT_BYTES) {
             kept.set(larger);
         }
