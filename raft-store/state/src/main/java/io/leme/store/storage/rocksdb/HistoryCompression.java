@@ -29,9 +29,6 @@ final class HistoryCompression {
     private static final MutableColumnFamilyOptions DENSE =
             compression("kZSTD", "{level=1;max_dict_bytes=16384;max_dict_buffer_bytes=1048576}");
 
-    private static final MutableColumnFamilyOptions QUICK =
-            compression("kLZ4Compression", "{max_dict_bytes=0}");
-
     private final RocksDB database;
     private final ColumnFamilies families;
     private final Map<Table, Long> longBytes;
@@ -55,7 +52,7 @@ final class HistoryCompression {
             boolean isLong =
                     database.getLongProperty(family, "rocksdb.live-sst-files-size") > limit;
             if (isLong != dense.contains(table)) {
-                database.setOptions(family, isLong ? DENSE : QUICK);
+                database.setOptions(family, isLong ? DENSE : quick(table));
                 var _ = isLong ? dense.add(table) : dense.remove(table);
             }
         } catch (RocksDBException e) {
@@ -64,6 +61,16 @@ final class HistoryCompression {
                 LOG.warn("cannot change the compression of {}; will keep trying", table, e);
             }
         }
+    }
+
+    private static MutableColumnFamilyOptions quick(Table table) {
+        return compression("kLZ4Compression", lz4Options(table));
+    }
+
+    /// Large values get LZ4's acceleration 2, which is about a third faster and makes files up to 5
+    /// % larger, because compressing them is a member's largest cost.
+    static String lz4Options(Table table) {
+        return "{level=%d;max_dict_bytes=0}".formatted(table == Table.VALUES ? -2 : 1);
     }
 
     /// Uses a private constructor, because the builder has no method for a dictionary, and writes

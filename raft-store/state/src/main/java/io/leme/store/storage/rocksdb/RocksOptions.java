@@ -150,10 +150,13 @@ final class RocksOptions implements AutoCloseable {
 
     /// Large values fill a memtable with few rows of other tables, so flushing early costs little.
     private ColumnFamilyOptions values(RocksSettings settings) {
-        return family(
-                        settings,
-                        BLOCK_BYTES,
-                        Map.of("bottommost_file_compaction_delay", BOTTOM_DELAY_SECONDS))
+        Map<String, String> named =
+                Map.of(
+                        "bottommost_file_compaction_delay",
+                        BOTTOM_DELAY_SECONDS,
+                        "compression_opts",
+                        HistoryCompression.lz4Options(Table.VALUES));
+        return family(settings, BLOCK_BYTES, named)
                 .setWriteBufferSize(settings.memtableBytes() / 4);
     }
 
