@@ -59,7 +59,8 @@ record StoreTraining(LoadCommands options) {
         return 0;
     }
 
-    /// Writes take other branches for keys whose events are compacted, so the next role has some.
+    /// Compacts after each role, because a write to a key with compacted history takes other
+    /// branches, which the profile has to include.
     private static void compact(Connections connections) {
         var compaction =
                 CompactionRequest.newBuilder()

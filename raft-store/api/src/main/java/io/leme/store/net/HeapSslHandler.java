@@ -63,7 +63,7 @@ public final class HeapSslHandler extends SslHandler {
         }
     }
 
-    /// Netty fails the writes in its queue.
+    /// Moves unflushed writes to Netty's queue, because Netty releases and fails those on removal.
     @Override
     public void handlerRemoved0(ChannelHandlerContext context) throws Exception {
         queueBatch(context);

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /// Sets up and ends connections in the same way for clients and peers.
 public final class NettyPorts {
-    /// Drops the bytes that a decoder has read before its buffer grows. Netty would copy them
-    /// along, and in a long message nearly every read ends inside a frame.
+    /// Discards the consumed bytes of a decoder's buffer before it grows, because Netty would copy
+    /// them too. That happens on nearly every read of a long message.
     public static final ByteToMessageDecoder.Cumulator COMPACTING_CUMULATOR =
             (allocator, held, arrived) -> {
                 if (arrived.readableBytes() > held.maxFastWritableBytes()

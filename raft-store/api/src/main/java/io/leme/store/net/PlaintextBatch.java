@@ -14,8 +14,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
-/// Writes of one connection that are encrypted together. As the listener of their records, it
-/// completes the promise of each.
+/// Writes of one connection that are encrypted together. The batch completes their promises when
+/// its records have been sent, or have failed.
 ///
 /// Threads: the connection's event loop.
 final class PlaintextBatch implements ChannelFutureListener {
@@ -25,7 +25,7 @@ final class PlaintextBatch implements ChannelFutureListener {
     /// No cipher suite adds more than 1/128 to a full record, or more than this to the last one.
     private static final int OVERHEAD_BYTES = 128;
 
-    /// The JDK encrypts in its target. One that is reused stays in the processor's cache.
+    /// The output buffer of the engine. It is reused, so that it stays in the processor's cache.
     private static final FastThreadLocal<ByteBuffer> RECORD =
             new FastThreadLocal<>() {
                 @Override

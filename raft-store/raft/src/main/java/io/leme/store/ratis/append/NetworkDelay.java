@@ -21,11 +21,11 @@ public final class NetworkDelay {
     static final int SAMPLES = 3;
     static final Duration INTERVAL = Duration.ofMillis(250);
 
-    /// While the round trip stays the same, because under a light load these calls are a noticeable
-    /// part of all messages.
+    /// A steady round trip is measured less often, because under a light load these calls are a
+    /// noticeable part of all messages.
     static final Duration STEADY_INTERVAL = Duration.ofSeconds(1);
 
-    /// A round trip may exceed the shortest by a half and by this, and still count as the same.
+    /// A round trip counts as steady if it is at most 1.5 times the shortest one plus this.
     private static final Duration JITTER = Duration.ofMillis(3);
 
     /// A member that is down, or of an older release, is rarely called.

@@ -67,8 +67,8 @@ final class HistoryCompression {
         return compression("kLZ4Compression", lz4Options(table));
     }
 
-    /// Large values get LZ4's acceleration 2, which is about a third faster and makes files up to 5
-    /// % larger, because compressing them is a member's largest cost.
+    /// Large values get LZ4's acceleration 2, because compressing them is a large part of a flush.
+    /// It is about a third faster, and makes files up to 6 % larger.
     static String lz4Options(Table table) {
         return "{level=%d;max_dict_bytes=0}".formatted(table == Table.VALUES ? -2 : 1);
     }
