@@ -99,8 +99,11 @@ final class CacheTraining implements AutoCloseable {
             startServer(
                     "@options" + (i == 0 ? BLOCKING + RECORD : ""),
                     // The election timeout is long because the first waits for its compiler.
+                    // Flushes
+                    // are frequent, because code compiled without one is discarded at the first.
                     """
                     store --name m%1$d --data-dir data%1$d --election-timeout 5000
+                    --snapshot-count 1000 --snapshot-catchup-entries 500
                     --listen-client-urls %2$s --advertise-client-urls %3$s
                     --listen-peer-urls %4$s --initial-advertise-peer-urls %4$s
                     --initial-cluster %5$s

@@ -31,6 +31,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.StalledStaging;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +51,11 @@ final class RatisMembership implements Membership {
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
+    /// Kept because periodic checks ask for the members many times a second.
+    private volatile @Nullable Parsed parsed;
+
+    private record Parsed(RaftConfiguration configuration, List<Peer> peers) {}
+
     /// @param blocking runs what may block for seconds
     RatisMembership(
             RatisServer server,
@@ -66,7 +72,16 @@ final class RatisMembership implements Membership {
 
     @Override
     public List<Peer> current() {
-        var configuration = server.division().getRaftConf();
+        RaftConfiguration configuration = server.division().getRaftConf();
+        Parsed last = parsed;
+        if (last == null || last.configuration != configuration) {
+            last = new Parsed(configuration, parse(configuration));
+            parsed = last;
+        }
+        return last.peers;
+    }
+
+    private static List<Peer> parse(RaftConfiguration configuration) {
         List<Peer> peers = new ArrayList<>();
         for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
             boolean learner = role == RaftPeerRole.LISTENER;
@@ -75,7 +90,7 @@ final class RatisMembership implements Membership {
                 peers.add(new Peer(PeerIds.member(peer.getId()), at.host(), at.port(), learner));
             }
         }
-        return peers;
+        return List.copyOf(peers);
     }
 
     @Override

@@ -84,7 +84,8 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
     /// @param acknowledged the last entry that a member is known to have, or -1
     /// @return whether one has ended
     public synchronized boolean check(LongUnaryOperator acknowledged) {
-        return endIf(copy -> copy.isOver(acknowledged.applyAsLong(copy.member)));
+        return !copies.isEmpty()
+                && endIf(copy -> copy.isOver(acknowledged.applyAsLong(copy.member)));
     }
 
     /// Ends the copies without a transfer, because the disk is full.

@@ -1,6 +1,7 @@
 package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.PeerCounters;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,7 +34,7 @@ public final class PeerTraffic {
 
     /// Counters by member id, of all members whose addresses were known since the start.
     public Map<Long, PeerCounters> peers() {
-        return Map.copyOf(peers);
+        return Collections.unmodifiableMap(peers);
     }
 
     /// Heartbeats that this member sent as leader to followers without a reply for an election

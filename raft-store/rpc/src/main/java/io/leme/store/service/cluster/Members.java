@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Lists and changes the members of the cluster: its founders, each with what it published at its
 /// start, and members that were added later, without removed ones.
@@ -62,6 +63,12 @@ public final class Members {
 
     /// The answer to the last request to this member for its own removal.
     private volatile CompletableFuture<Void> ownRemoval = CompletableFuture.completedFuture(null);
+
+    /// Kept because periodic checks ask for the members many times a second.
+    private volatile @Nullable Listing listing;
+
+    private record Listing(
+            MemberRegistry registry, List<MemberRecord> members, ClusterDescription description) {}
 
     /// @param strict refuse changes that would endanger the quorum (etcd:
     ///   `--strict-reconfig-check`)
@@ -116,7 +123,21 @@ public final class Members {
     }
 
     private List<MemberRecord> registered() {
+        return listing().members;
+    }
+
+    private Listing listing() {
         MemberRegistry known = registry.get();
+        Listing last = listing;
+        if (last == null || !last.registry.equals(known)) {
+            List<MemberRecord> members = withFounders(known);
+            last = new Listing(known, members, ClusterDescription.of(settings.clusterId, members));
+            listing = last;
+        }
+        return last;
+    }
+
+    private List<MemberRecord> withFounders(MemberRegistry known) {
         Map<Long, MemberRecord> all = new HashMap<>();
         known.members().forEach(member -> all.put(member.id(), member));
         for (MemberAddress founder : settings.founders) {
@@ -139,7 +160,7 @@ public final class Members {
     }
 
     ClusterDescription describe() {
-        return ClusterDescription.of(settings.clusterId, registered());
+        return listing().description;
     }
 
     boolean wasRemoved(long member) {

@@ -152,11 +152,13 @@ public final class PeerAddresses {
         }
 
         void check(List<PeerEndpoint> listed, Optional<PeerEndpoint> logged) {
+            if (searching || (answered && (listed.isEmpty() || listed.contains(current)))) {
+                return;
+            }
             Set<PeerEndpoint> candidates = new LinkedHashSet<>(listed);
             candidates.add(current);
             logged.ifPresent(candidates::add);
-            boolean settled = answered && (listed.isEmpty() || listed.contains(current));
-            if (candidates.size() == 1 || settled || searching || runs++ % RUNS_IF_SILENT != 0) {
+            if (candidates.size() == 1 || runs++ % RUNS_IF_SILENT != 0) {
                 return;
             }
             searching = true;
