@@ -17,6 +17,9 @@ import java.util.function.LongSupplier;
 /// A large batch may exceed the window by one, because its fixed cost is negligible. When nothing
 /// is in flight, a batch only waits for callers that are known to come ([BatchDelay]).
 ///
+/// Beside large writes, a small batch spends its flight waiting behind one of them. So a few small
+/// batches leave at once, because each that waited for another would wait for one more large write.
+///
 /// Guarded by the owner's lock, which the alarm doesn't take.
 public final class EntryPacing {
     static final int MAX_WINDOW = 16;
@@ -36,6 +39,12 @@ public final class EntryPacing {
     /// A third or later batch leaves only while fewer bytes than this are in flight.
     static final int MAX_BYTES = 4 << 20;
 
+    /// So many small batches may be in flight beside large writes, whatever the window.
+    static final int BESIDE_LARGE_WRITES = 3;
+
+    /// A large write counts for this long, so that rare ones do not end the batching of the others.
+    static final Duration AFTER_LARGE_WRITE = Duration.ofMillis(100);
+
     /// Weight of the last flight in their average.
     private static final double WEIGHT = 0.125;
 
@@ -51,6 +60,7 @@ public final class EntryPacing {
     private long bytes;
     private long lastLeftNanos;
     private double flightNanos;
+    private volatile long besideLargeUntilNanos;
 
     /// @param largeBytes size of a large batch
     /// @param load part of all processors' time that was in use lately
@@ -69,6 +79,7 @@ public final class EntryPacing {
         this.roundTripNanos = roundTripNanos;
         this.alarm = new RetryAlarm(alarm, retry);
         this.delay = new BatchDelay(ticker, load, alarm, retry);
+        this.besideLargeUntilNanos = ticker.nanos();
     }
 
     /// Makes this the pacing of a member's envelopes, and not that of the leader's entries.
@@ -88,6 +99,11 @@ public final class EntryPacing {
     ///
     /// @param waiting number of callers
     public boolean mayLeave(long waiting, long waitingBytes) {
+        if (batches < BESIDE_LARGE_WRITES
+                && !isLarge(bytes + waitingBytes)
+                && besideLargeUntilNanos - ticker.nanos() > 0) {
+            return true;
+        }
         if (batches == 0) {
             return isLarge(waitingBytes) || !delay.shouldWait(waiting);
         }
@@ -133,6 +149,12 @@ public final class EntryPacing {
         if (BatchDelay.strain(load.getAsDouble()) > 0) {
             delay.insist();
         }
+    }
+
+    /// Called for each large write that shares the log with these batches. The caller needs no
+    /// lock.
+    public void noteLargeWrite() {
+        besideLargeUntilNanos = ticker.nanos() + AFTER_LARGE_WRITE.toNanos();
     }
 
     /// Called when a batch leaves.

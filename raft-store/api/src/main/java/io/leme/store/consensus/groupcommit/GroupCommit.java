@@ -194,6 +194,9 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     ///
     /// @return takes the index of each command after its execution
     public IntConsumer executing(Envelope envelope) {
+        if (isLargeWrite(envelope)) {
+            inFlight.noteLargeWrite();
+        }
         boolean lighter = queue.hasLighterCommand(envelope);
         if (!lighter && envelope.origin() != self) {
             return _ -> {};
@@ -209,6 +212,12 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         } finally {
             lock.unlock();
         }
+    }
+
+    /// A large write has an envelope of its own ([Proposal#leavesAlone]).
+    private static boolean isLargeWrite(Envelope envelope) {
+        List<Command> commands = envelope.commands();
+        return commands.size() == 1 && WriteLane.of(commands.getFirst()) == WriteLane.LARGE;
     }
 
     /// As [WriteBudget#synced].

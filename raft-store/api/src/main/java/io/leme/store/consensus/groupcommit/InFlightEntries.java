@@ -116,6 +116,11 @@ final class InFlightEntries {
         entries.clear();
     }
 
+    /// As [EntryPacing#noteLargeWrite].
+    void noteLargeWrite() {
+        pacing.noteLargeWrite();
+    }
+
     /// As [EntryPacing#preferFewEntries].
     void preferFewEntries() {
         pacing.preferFewEntries();

@@ -4,7 +4,6 @@ import io.leme.store.base.BytePool;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Result;
-import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.error.StoreError;
 import io.leme.store.fairness.Requester;
 import java.time.Duration;
@@ -115,10 +114,7 @@ final class ProposalQueue {
         WriteLane held = holding;
         return held.compareTo(WriteLane.SMALL) > 0
                 && envelope.commands().stream()
-                        .anyMatch(command ->
-                                WriteLane.of(command, EnvelopeCodec.encodedSize(command))
-                                                .compareTo(held)
-                                        < 0);
+                        .anyMatch(command -> WriteLane.of(command).compareTo(held) < 0);
     }
 
     void applied(InFlightEntry entry) {

@@ -3,6 +3,7 @@ package io.leme.store.consensus.groupcommit;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.codec.EnvelopeCodec;
 
 /// The kinds of commands that are admitted separately, so that a client's cheap commands do not
 /// wait for its expensive ones.
@@ -17,6 +18,10 @@ enum WriteLane {
 
     private static final int SMALL_BYTES = 8 << 10;
     private static final int MEDIUM_BYTES = 128 << 10;
+
+    static WriteLane of(Command command) {
+        return of(command, EnvelopeCodec.encodedSize(command));
+    }
 
     static WriteLane of(Command command, int bytes) {
         return switch (command) {

@@ -90,6 +90,29 @@ class EntryPacingTest {
     }
 
     @Test
+    void aFewSmallBatchesLeaveAtOnceBesideLargeWrites() {
+        fly(15);
+        pacing.noteLargeWrite();
+
+        assertThat(pacing.mayLeave(1, 1)).isTrue();
+        pacing.left(1);
+        assertThat(pacing.mayLeave(1, 1)).isTrue();
+        pacing.left(1);
+        assertThat(pacing.mayLeave(1, LARGE - 1)).as("a heavy load").isFalse();
+        assertThat(pacing.mayLeave(1, 1)).isTrue();
+        pacing.left(1);
+        assertThat(pacing.mayLeave(1, 1)).isFalse();
+    }
+
+    @Test
+    void theWindowAppliesAgainSoonAfterALargeWrite() {
+        pacing.noteLargeWrite();
+        fly((int) EntryPacing.AFTER_LARGE_WRITE.toMillis());
+
+        assertThat(fill(1)).isEqualTo(1);
+    }
+
+    @Test
     void theBytesInFlightAreBounded() {
         roundTrip = Duration.ofMillis(40);
         fly(41);

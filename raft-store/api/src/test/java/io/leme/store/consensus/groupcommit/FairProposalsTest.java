@@ -38,21 +38,7 @@ class FairProposalsTest {
     private final ScriptedLog log = new ScriptedLog();
     private final ManualTicker ticker = new ManualTicker();
     private final ManualTimers timers = new ManualTimers();
-    private final GroupCommit proposals =
-            new GroupCommit(
-                    1,
-                    100,
-                    log,
-                    new GroupCommitLimits(
-                            1, 1024, 1 << 20, 1000, 32 << 20, 1 << 20, Duration.ofSeconds(7)),
-                    new LeaderHistory(ticker, Duration.ofSeconds(1)),
-                    new GroupCommitEnvironment(
-                            ticker,
-                            () -> Envelope.NO_TIME,
-                            () -> 0,
-                            OptionalLong::empty,
-                            new CompletionExecutors(Runnable::run),
-                            timers));
+    private GroupCommit proposals = withLargeBatchesFrom(1);
     private final TestCall heavy = new TestCall("host", 1);
     private final TestCall quiet = new TestCall("host", 2);
     private int applied;
@@ -73,6 +59,20 @@ class FairProposalsTest {
         assertThat(log.entries)
                 .extracting(Envelope::commands)
                 .containsExactly(List.of(LARGE), List.of(SMALL));
+    }
+
+    @Test
+    void smallCommandsDoNotWaitForEachOtherBesideLargeOnesOfAnotherMember() {
+        proposals = withLargeBatchesFrom(64 << 10);
+        flood(SMALL, 3);
+        assertThat(log.size()).isEqualTo(1);
+
+        var _ =
+                proposals.executing(
+                        new Envelope(2, 1, Envelope.NO_TIME, List.of(LARGE), List.of(Author.NONE)));
+        flood(SMALL, 1);
+
+        assertThat(log.size()).isEqualTo(2);
     }
 
     @Test
@@ -193,6 +193,23 @@ class FairProposalsTest {
         applyNext(1);
 
         assertThat(write).isCompletedWithValue(DONE);
+    }
+
+    private GroupCommit withLargeBatchesFrom(int bytes) {
+        return new GroupCommit(
+                1,
+                100,
+                log,
+                new GroupCommitLimits(
+                        bytes, 1024, 1 << 20, 1000, 32 << 20, 1 << 20, Duration.ofSeconds(7)),
+                new LeaderHistory(ticker, Duration.ofSeconds(1)),
+                new GroupCommitEnvironment(
+                        ticker,
+                        () -> Envelope.NO_TIME,
+                        () -> 0,
+                        OptionalLong::empty,
+                        new CompletionExecutors(Runnable::run),
+                        timers));
     }
 
     private CompletableFuture<Result> propose(Command command, Requester call) {

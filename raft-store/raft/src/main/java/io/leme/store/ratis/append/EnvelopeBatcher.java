@@ -91,6 +91,11 @@ public final class EnvelopeBatcher {
         return members.getAsInt() > 1;
     }
 
+    /// As [EntryPacing#noteLargeWrite].
+    void noteLargeWrite() {
+        pacing.noteLargeWrite();
+    }
+
     /// Appends entries as long as some are due.
     private void appendDue() {
         Batch next = nextBatch();

@@ -68,6 +68,10 @@ public final class EnvelopeLanes {
         }
         boolean apart =
                 envelope.remaining() >= LARGE_BYTES && contendedUntilNanos - ticker.nanos() > 0;
-        return (apart ? large : usual).append(envelope);
+        if (!apart) {
+            return usual.append(envelope);
+        }
+        usual.noteLargeWrite();
+        return large.append(envelope);
     }
 }

@@ -38,6 +38,16 @@ class EnvelopeLanesTest {
     }
 
     @Test
+    void smallEnvelopesDoNotWaitForEachOtherBehindALargeEntry() {
+        append(100);
+        commit();
+
+        append(500_000, 101, 102, 103, 104);
+
+        assertThat(entries).containsExactly(100, 500_000, 101, 102, 103);
+    }
+
+    @Test
     void largeEntriesOverlapAgainWhenNoSmallOnesCome() {
         append(100);
         commit();
