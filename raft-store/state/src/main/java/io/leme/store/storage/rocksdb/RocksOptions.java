@@ -58,12 +58,17 @@ final class RocksOptions implements AutoCloseable {
     private static final int STOP_FILES = 128;
 
     /// Two huge pages, because searches in a memtable access random places of it and would miss the
-    /// TLB for each small page.
-    private static final long MAX_ARENA_BLOCK_BYTES = 4 << 20;
+    /// TLB for each small page. One small page is left for the header of `malloc`, because Linux
+    /// aligns a mapping to huge pages only if its length is a multiple of them.
+    private static final long MAX_ARENA_BLOCK_BYTES = (4 << 20) - (4 << 10);
 
     /// The memtable of each table takes at least one block. If these filled the memory for
     /// memtables, every write would be flushed to files of its own.
     private static final int MIN_ARENA_BLOCKS = 16;
+
+    /// The memtable of large values has larger blocks, because page faults are a third of the cost
+    /// of writing to it.
+    private static final int MIN_VALUE_ARENA_BLOCKS = 3;
 
     private static final long MANIFEST_BYTES = 16 << 20;
     private static final long TARGET_FILE_BYTES = 32 << 20;
@@ -156,8 +161,10 @@ final class RocksOptions implements AutoCloseable {
                         BOTTOM_DELAY_SECONDS,
                         "compression_opts",
                         HistoryCompression.lz4Options(Table.VALUES));
+        long bytes = settings.memtableBytes() / 4;
         return family(settings, BLOCK_BYTES, named)
-                .setWriteBufferSize(settings.memtableBytes() / 4);
+                .setWriteBufferSize(bytes)
+                .setArenaBlockSize(Math.min(MAX_ARENA_BLOCK_BYTES, bytes / MIN_VALUE_ARENA_BLOCKS));
     }
 
     /// @param named options for which RocksDB's Java API has no method
