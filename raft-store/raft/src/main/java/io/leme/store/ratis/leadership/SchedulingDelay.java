@@ -2,13 +2,17 @@ package io.leme.store.ratis.leadership;
 
 import java.time.Duration;
 import java.util.Arrays;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// How long a thread of this process usually waits for a processor: the median lateness of the last
-/// ticks, which a single pause doesn't move.
+/// ticks, which a single pause doesn't move. A long pause is logged.
 ///
 /// Threads: one ticks, any reads.
 public final class SchedulingDelay {
+    private static final Logger LOG = LoggerFactory.getLogger(SchedulingDelay.class);
     private static final int TICKS = 21;
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(1);
 
     /// Several time slices: a machine with longer delays has many more busy threads than
     /// processors.
@@ -18,6 +22,7 @@ public final class SchedulingDelay {
     private final long[] lateNanos = new long[TICKS];
     private int next;
     private long tickedNanos;
+    private boolean ticked;
     private volatile long nanos;
 
     /// @param tick the intended time between two ticks
@@ -34,6 +39,13 @@ public final class SchedulingDelay {
 
     public void tick(long nowNanos) {
         lateNanos[next] = Math.max(0, nowNanos - tickedNanos - tickNanos);
+        // The first tick follows the start, which may take long.
+        if (ticked && lateNanos[next] >= LONG_PAUSE.toNanos()) {
+            LOG.info(
+                    "a timer is {} ms late: this process was paused or lacked processors",
+                    Duration.ofNanos(lateNanos[next]).toMillis());
+        }
+        ticked = true;
         next = (next + 1) % TICKS;
         tickedNanos = nowNanos;
         long[] sorted = lateNanos.clone();

@@ -2,9 +2,15 @@ package io.leme.store.ratis.leadership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.leme.store.base.ManualTicker;
 import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class SchedulingDelayTest {
     private final ManualTicker ticker = new ManualTicker();
@@ -22,6 +28,32 @@ class SchedulingDelayTest {
     void pausesAndShortDelaysDoNot() {
         assertThat(timeoutAfter(20, 108)).hasSeconds(1);
         assertThat(timeoutAfter(3, 5_000)).hasSeconds(1);
+    }
+
+    @Test
+    void aLongPauseIsLoggedButASlowStartIsNot() {
+        var logger = (Logger) LoggerFactory.getLogger(SchedulingDelay.class);
+        var log = new ListAppender<ILoggingEvent>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.setLevel(Level.INFO);
+        logger.addAppender(log);
+        try {
+            var _ = timeoutAfter(1, 9_000);
+            var _ = timeoutAfter(1, 1_000);
+            var _ = timeoutAfter(1, 2_100);
+        } finally {
+            logger.detachAppender(log);
+            logger.setLevel(null);
+        }
+
+        // Members of other tests use this logger too.
+        assertThat(log.list)
+                .filteredOn(line -> line.getThreadName().equals(Thread.currentThread().getName()))
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .singleElement()
+                .asString()
+                .startsWith("a timer is 2000 ms late");
     }
 
     private Duration timeoutAfter(int ticks, long millisEach) {
