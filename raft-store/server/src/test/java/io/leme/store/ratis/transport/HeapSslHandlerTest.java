@@ -11,6 +11,7 @@ import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledHeapByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -20,6 +21,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.util.concurrent.ImmediateExecutor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Queue;
@@ -157,6 +159,23 @@ class HeapSslHandlerTest {
 
         assertThat(write.cause()).isInstanceOf(OutOfMemoryError.class);
         assertThat(message.refCnt()).isZero();
+        assertThat(server.isOpen()).isFalse();
+    }
+
+    @Test
+    void aWriteThatCannotBeReadClosesTheConnection() throws IOException {
+        connect("TLSv1.3");
+        ByteBuf unreadable =
+                new UnpooledHeapByteBuf(UnpooledByteBufAllocator.DEFAULT, 1, 1) {
+                    @Override
+                    public ByteBuffer[] nioBuffers() {
+                        throw new IllegalStateException("unreadable");
+                    }
+                };
+
+        ChannelFuture write = server.writeAndFlush(unreadable.writeByte(1));
+
+        assertThat(write.cause()).hasMessage("unreadable");
         assertThat(server.isOpen()).isFalse();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.OptionsUtil;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -44,6 +47,25 @@ final class HistoryCompressionTest {
 
             // Without one, each block has the bytes that all versions share.
             assertThat(second).isLessThan(first / 3);
+        }
+    }
+
+    @Test
+    void largeValuesAreCompressedWithAcceleration() throws Exception {
+        List<Table> tables = List.of(Table.VALUES);
+        List<ColumnFamilyHandle> handles = new ArrayList<>();
+        try (var options = new RocksOptions(RocksSettings.DEFAULT, false);
+                var database =
+                        RocksDB.open(
+                                options.database(),
+                                directory.toString(),
+                                ColumnFamilies.descriptors(tables, options),
+                                handles);
+                var _ = new ColumnFamilies(database, options, tables, handles)) {
+            String file =
+                    OptionsUtil.getLatestOptionsFileName(directory.toString(), Env.getDefault());
+
+            assertThat(Files.readString(directory.resolve(file))).containsOnlyOnce("level=-2;");
         }
     }
 
