@@ -4,6 +4,7 @@ import io.leme.store.apply.MemberRecord;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +29,8 @@ public record ClusterDescription(
                 started.add(member.id());
             }
         }
-        return new ClusterDescription(clusterId, peerUrls, started);
+        return new ClusterDescription(
+                clusterId, Collections.unmodifiableMap(peerUrls), Set.copyOf(started));
     }
 
     /// Whether members have started comes last, because the first versions did not send it.

@@ -57,17 +57,16 @@ final class RocksOptions implements AutoCloseable {
 
     private static final int STOP_FILES = 128;
 
-    /// Two huge pages, because searches in a memtable access random places of it and would miss the
-    /// TLB for each small page. One small page is left for the header of `malloc`, because Linux
-    /// aligns a mapping to huge pages only if its length is a multiple of them.
+    /// Large blocks get huge pages, without which searches in a memtable would often miss the TLB.
+    /// With the header of `malloc`, this size is exactly two of them, so Linux aligns the block.
     private static final long MAX_ARENA_BLOCK_BYTES = (4 << 20) - (4 << 10);
 
     /// The memtable of each table takes at least one block. If these filled the memory for
     /// memtables, every write would be flushed to files of its own.
     private static final int MIN_ARENA_BLOCKS = 16;
 
-    /// The memtable of large values has larger blocks, because page faults are a third of the cost
-    /// of writing to it.
+    /// The memtable of large values reaches the largest block size with less memory, because page
+    /// faults are half of the cost of writing to it.
     private static final int MIN_VALUE_ARENA_BLOCKS = 3;
 
     private static final long MANIFEST_BYTES = 16 << 20;
