@@ -71,6 +71,7 @@ final class RatisMembership implements Membership {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // Ratis compares members by their ids alone.
     public List<Peer> current() {
         RaftConfiguration configuration = server.division().getRaftConf();
         Parsed last = parsed;
