@@ -99,8 +99,8 @@ final class CacheTraining implements AutoCloseable {
             startServer(
                     "@options" + (i == 0 ? BLOCKING + RECORD : ""),
                     // The election timeout is long because the first waits for its compiler.
-                    // Flushes
-                    // are frequent, because code compiled without one is discarded at the first.
+                    // The state is flushed often, because code that is compiled without a flush
+                    // would be deoptimized at the first.
                     """
                     store --name m%1$d --data-dir data%1$d --election-timeout 5000
                     --snapshot-count 1000 --snapshot-catchup-entries 500
