@@ -99,8 +99,8 @@ final class CacheTraining implements AutoCloseable {
             startServer(
                     "@options" + (i == 0 ? BLOCKING + RECORD : ""),
                     // The election timeout is long because the first waits for its compiler.
-                    // The state is flushed often, because code that is compiled without a flush
-                    // would be deoptimized at the first.
+                    // The state is flushed often, so that the profile includes flushes. Otherwise
+                    // a member's first flush would deoptimize its write path.
                     """
                     store --name m%1$d --data-dir data%1$d --election-timeout 5000
                     --snapshot-count 1000 --snapshot-catchup-entries 500

@@ -51,7 +51,7 @@ final class RatisMembership implements Membership {
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
-    /// Kept because periodic checks ask for the members many times a second.
+    /// The member list is cached, because periodic checks read it many times a second.
     private volatile @Nullable Parsed parsed;
 
     private record Parsed(RaftConfiguration configuration, List<Peer> peers) {}

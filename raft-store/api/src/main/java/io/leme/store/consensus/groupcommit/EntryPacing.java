@@ -17,8 +17,8 @@ import java.util.function.LongSupplier;
 /// A large batch may exceed the window by one, because its fixed cost is negligible. When nothing
 /// is in flight, a batch only waits for callers that are known to come ([BatchDelay]).
 ///
-/// Beside large writes, a small batch spends its flight waiting behind one of them. So a few small
-/// batches leave at once, because each that waited for another would wait for one more large write.
+/// While large writes are replicated, a few small batches may be in flight together. Each waits
+/// behind a large write in the log, so sending them one by one would add up those waits.
 ///
 /// Guarded by the owner's lock, which the alarm doesn't take.
 public final class EntryPacing {
@@ -39,10 +39,11 @@ public final class EntryPacing {
     /// A third or later batch leaves only while fewer bytes than this are in flight.
     static final int MAX_BYTES = 4 << 20;
 
-    /// So many small batches may be in flight beside large writes, whatever the window.
+    /// The number of small batches that may be in flight beside large writes, whatever the window.
     static final int BESIDE_LARGE_WRITES = 3;
 
-    /// A large write counts for this long, so that rare ones do not end the batching of the others.
+    /// Small batches may overlap for this long after a large write. The time is short, so that an
+    /// occasional large write does not reduce batching.
     static final Duration AFTER_LARGE_WRITE = Duration.ofMillis(100);
 
     /// Weight of the last flight in their average.

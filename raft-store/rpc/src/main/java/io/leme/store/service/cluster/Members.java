@@ -64,7 +64,7 @@ public final class Members {
     /// The answer to the last request to this member for its own removal.
     private volatile CompletableFuture<Void> ownRemoval = CompletableFuture.completedFuture(null);
 
-    /// Kept because periodic checks ask for the members many times a second.
+    /// The member list is cached, because periodic checks read it many times a second.
     private volatile @Nullable Listing listing;
 
     private record Listing(

@@ -58,15 +58,15 @@ final class RocksOptions implements AutoCloseable {
     private static final int STOP_FILES = 128;
 
     /// Large blocks get huge pages, without which searches in a memtable would often miss the TLB.
-    /// With the header of `malloc`, this size is exactly two of them, so Linux aligns the block.
+    /// A block and the header of `malloc` fill exactly two huge pages, so Linux aligns the block.
     private static final long MAX_ARENA_BLOCK_BYTES = (4 << 20) - (4 << 10);
 
     /// The memtable of each table takes at least one block. If these filled the memory for
     /// memtables, every write would be flushed to files of its own.
     private static final int MIN_ARENA_BLOCKS = 16;
 
-    /// The memtable of large values reaches the largest block size with less memory, because page
-    /// faults are half of the cost of writing to it.
+    /// The memtable of large values has fewer and larger blocks, because huge pages avoid page
+    /// faults, which are half of the cost of writing to it.
     private static final int MIN_VALUE_ARENA_BLOCKS = 3;
 
     private static final long MANIFEST_BYTES = 16 << 20;
