@@ -129,6 +129,7 @@ final class RocksOptions implements AutoCloseable {
                 .setAtomicFlush(true)
                 .setWriteBufferManager(memtables)
                 .setMaxBackgroundJobs(settings.backgroundJobs())
+                .setMaxOpenFiles(settings.openFiles())
                 .setParanoidChecks(true)
                 // A failed flush or compaction stops the member, and is not retried silently.
                 .setMaxBgErrorResumeCount(0)

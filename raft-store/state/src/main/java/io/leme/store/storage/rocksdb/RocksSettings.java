@@ -1,5 +1,6 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.common.process.ProcessMetric;
 import io.leme.store.base.NativeBudget;
 import io.leme.store.base.StoreBudget;
 import java.util.concurrent.ThreadLocalRandom;
@@ -9,8 +10,17 @@ import java.util.concurrent.ThreadLocalRandom;
 /// @param cacheBytes limit of the native memory for blocks, indexes, filters and memtables
 /// @param memtableBytes part of the cache that memtables may use before they are flushed
 /// @param backgroundJobs threads for flushes and compactions together, at least 2
-record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
+/// @param openFiles how many table files stay open while nothing reads them, or [#ALL_FILES]
+record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs, int openFiles) {
+    static final int ALL_FILES = -1;
+
     private static final long MEBIBYTE = 1 << 20;
+
+    /// Clients leave an eighth of the file descriptors free. From this limit on, that is enough for
+    /// the table files of more than 30 GB.
+    private static final long AMPLE_DESCRIPTORS = 16_384;
+
+    private static final int MIN_OPEN_FILES = 64;
 
     /// A cache of 256 MiB holds the indexes and filters of about 20 million keys. If they are not
     /// in memory, reading one key first reads 100 KB of index.
@@ -34,12 +44,21 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
     private static RocksSettings ofProcess() {
         RocksSettings alone =
                 besideHeapOf(
-                        Runtime.getRuntime().maxMemory(),
-                        NativeBudget.ofProcess().rocksCacheBytes(),
-                        Runtime.getRuntime().availableProcessors());
+                                Runtime.getRuntime().maxMemory(),
+                                NativeBudget.ofProcess().rocksCacheBytes(),
+                                Runtime.getRuntime().availableProcessors())
+                        .withinDescriptors(ProcessMetric.maxFileDescriptors());
         return Boolean.getBoolean(StoreBudget.SHARED_HEAP)
                 ? alone.besideGateway()
                 : alone.staggered(ThreadLocalRandom.current().nextDouble());
+    }
+
+    /// Closes idle table files if the process may open few files, because clients can take most
+    /// descriptors, and a flush that gets none halts the member.
+    RocksSettings withinDescriptors(long limit) {
+        int files =
+                limit >= AMPLE_DESCRIPTORS ? ALL_FILES : Math.max(MIN_OPEN_FILES, (int) limit / 64);
+        return new RocksSettings(cacheBytes, memtableBytes, backgroundJobs, files);
     }
 
     /// With up to a quarter less for memtables. Members write the same rows, so with equal sizes
@@ -48,7 +67,7 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
     /// @param chance from 0 to 1
     RocksSettings staggered(double chance) {
         return new RocksSettings(
-                cacheBytes, (long) (memtableBytes * (1 - chance / 4)), backgroundJobs);
+                cacheBytes, (long) (memtableBytes * (1 - chance / 4)), backgroundJobs, openFiles);
     }
 
     /// A gateway caches the objects itself, and reads few values twice. Memtables shrink less,
@@ -57,7 +76,8 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
         return new RocksSettings(
                 Math.min(cacheBytes, 64 * MEBIBYTE),
                 Math.min(memtableBytes, 40 * MEBIBYTE),
-                backgroundJobs);
+                backgroundJobs,
+                openFiles);
     }
 
     /// The cache is a quarter of the heap up to 256 MiB, and a fifth of larger heaps, but at most
@@ -71,6 +91,7 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
         return new RocksSettings(
                 cacheBytes,
                 Math.min(cacheBytes / 4, 256 * MEBIBYTE),
-                Math.clamp(processors / 2, 4, 16));
+                Math.clamp(processors / 2, 4, 16),
+                ALL_FILES);
     }
 }

@@ -19,7 +19,9 @@ class RocksSettingsTest {
     void sizesFollowTheHeapAndTheProcessors(
             long heap, int processors, long cache, long memtables, int jobs) {
         assertThat(RocksSettings.besideHeapOf(heap << 20, Long.MAX_VALUE, processors))
-                .isEqualTo(new RocksSettings(cache << 20, memtables << 20, jobs));
+                .isEqualTo(
+                        new RocksSettings(
+                                cache << 20, memtables << 20, jobs, RocksSettings.ALL_FILES));
     }
 
     @ParameterizedTest
