@@ -52,6 +52,10 @@ final class LiveFiles {
 
     void verifyManifestAndSizes() {
         manifest().ifPresent(this::check);
+        verifySizes();
+    }
+
+    void verifySizes() {
         tables().forEach(table -> check(table, table::verifySize));
     }
 

@@ -84,6 +84,26 @@ public final class RocksBackend implements Backend {
 
     /// Opens the database in the same way, and reports latencies to `latencies`.
     public static RocksBackend open(Path directory, RocksLatencyMetrics latencies, Ticker ticker) {
+        return open(directory, latencies, ticker, RocksSettings.DEFAULT);
+    }
+
+    /// Checks the sizes of all table files, because RocksDB opens only some if descriptors are
+    /// scarce.
+    static RocksBackend open(
+            Path directory, RocksLatencyMetrics latencies, Ticker ticker, RocksSettings settings) {
+        RocksBackend backend = openUnchecked(directory, latencies, ticker, settings);
+        try {
+            backend.files.verifySizes();
+        } catch (StorageException failure) {
+            try (backend) {
+                throw failure;
+            }
+        }
+        return backend;
+    }
+
+    private static RocksBackend openUnchecked(
+            Path directory, RocksLatencyMetrics latencies, Ticker ticker, RocksSettings settings) {
         // JNI has an encoding of its own for these, so RocksDB would look for another directory.
         if (directory.toString().codePoints().anyMatch(Character::isSupplementaryCodePoint)) {
             throw new StorageException(
@@ -95,7 +115,7 @@ public final class RocksBackend implements Backend {
         DurableFiles.createDirectories(directory);
         Manifest.verifyBeforeOpen(directory);
         boolean compactsAtOpen = CompactionGuard.hasRoomForAnyCompaction(directory);
-        var options = new RocksOptions(RocksSettings.DEFAULT, compactsAtOpen);
+        var options = new RocksOptions(settings, compactsAtOpen);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             List<Table> tables = ColumnFamilies.tablesIn(directory);

@@ -3,9 +3,12 @@ package io.leme.store.storage.rocksdb;
 import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.StorageException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
@@ -16,6 +19,11 @@ import org.rocksdb.WriteOptions;
 ///
 /// Threads: any.
 final class RocksFailures {
+    /// RocksDB reports a missing table file as an I/O error, unless it opens all files at the
+    /// start.
+    private static final Pattern UNOPENED_TABLE =
+            Pattern.compile("While open a file for random read: (.*\\.sst): ");
+
     private volatile Function<CorruptionException, StorageException> handler = found -> found;
 
     void onCorruption(Function<CorruptionException, StorageException> next) {
@@ -24,6 +32,10 @@ final class RocksFailures {
 
     /// Translates without reporting.
     static StorageException translate(String message, RocksDBException error) {
+        Matcher table = UNOPENED_TABLE.matcher(String.valueOf(error.getMessage()));
+        if (table.find() && Files.notExists(Path.of(table.group(1)))) {
+            return new CorruptionException(table.group(1) + " is missing");
+        }
         return error.getStatus() != null && error.getStatus().getCode() == Status.Code.Corruption
                 ? new CorruptionException(message + ": " + error.getMessage())
                 : new StorageException(message, error);
