@@ -17,7 +17,7 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs, in
     private static final long MEBIBYTE = 1 << 20;
 
     /// Clients leave an eighth of the file descriptors free. From this limit on, that is enough for
-    /// the table files of more than 30 GB.
+    /// about 1,500 table files.
     private static final long AMPLE_DESCRIPTORS = 16_384;
 
     private static final int MIN_OPEN_FILES = 64;
