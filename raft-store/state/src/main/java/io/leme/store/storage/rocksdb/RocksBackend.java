@@ -87,8 +87,8 @@ public final class RocksBackend implements Backend {
         return open(directory, latencies, ticker, RocksSettings.DEFAULT);
     }
 
-    /// Checks the sizes of all table files, because RocksDB opens only some if descriptors are
-    /// scarce.
+    /// Also checks that each table file exists and has its size, because RocksDB skips most of them
+    /// when `max_open_files` is set.
     static RocksBackend open(
             Path directory, RocksLatencyMetrics latencies, Ticker ticker, RocksSettings settings) {
         RocksBackend backend = openUnchecked(directory, latencies, ticker, settings);

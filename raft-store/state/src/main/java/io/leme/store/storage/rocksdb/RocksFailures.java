@@ -19,8 +19,8 @@ import org.rocksdb.WriteOptions;
 ///
 /// Threads: any.
 final class RocksFailures {
-    /// RocksDB reports a missing table file as an I/O error, unless it opens all files at the
-    /// start.
+    /// With `max_open_files`, RocksDB opens table files on demand, and reports a missing one with
+    /// this I/O error instead of a corruption.
     private static final Pattern UNOPENED_TABLE =
             Pattern.compile("While open a file for random read: (.*\\.sst): ");
 

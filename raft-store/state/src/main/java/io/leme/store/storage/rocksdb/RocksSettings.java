@@ -16,8 +16,8 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs, in
 
     private static final long MEBIBYTE = 1 << 20;
 
-    /// Clients leave an eighth of the file descriptors free. From this limit on, that is enough for
-    /// about 1,500 table files.
+    /// A process with this many file descriptors keeps all table files open, because the eighth
+    /// that is reserved from client connections has room for about 1,500 of them.
     private static final long AMPLE_DESCRIPTORS = 16_384;
 
     private static final int MIN_OPEN_FILES = 64;
@@ -53,8 +53,8 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs, in
                 : alone.staggered(ThreadLocalRandom.current().nextDouble());
     }
 
-    /// Closes idle table files if the process may open few files, because clients can take most
-    /// descriptors, and a flush that gets none halts the member.
+    /// Sets RocksDB's `max_open_files` if the limit of file descriptors is low. Otherwise table
+    /// files and client connections could use them all, and the next flush would halt the member.
     RocksSettings withinDescriptors(long limit) {
         int files =
                 limit >= AMPLE_DESCRIPTORS ? ALL_FILES : Math.max(MIN_OPEN_FILES, (int) limit / 64);
