@@ -56,7 +56,7 @@ public final class EntryPacing {
     private final RetryAlarm alarm;
     private final BatchDelay delay;
     private double maxServiceNanos = Double.POSITIVE_INFINITY;
-    private boolean overlaps = true;
+    private long maxOverlappedBytes = Long.MAX_VALUE;
     private int batches;
     private long bytes;
     private long lastLeftNanos;
@@ -90,9 +90,9 @@ public final class EntryPacing {
         return this;
     }
 
-    /// Applies the limit on batches in flight to large batches too.
-    public EntryPacing withoutOverlap() {
-        overlaps = false;
+    /// Lets a large batch exceed the window only while at most so many bytes are in flight.
+    public EntryPacing overlapUpTo(long bytesInFlight) {
+        maxOverlappedBytes = bytesInFlight;
         return this;
     }
 
@@ -112,7 +112,9 @@ public final class EntryPacing {
             return false;
         }
         int window = window();
-        if (overlaps && isLarge(waitingBytes) && waitingBytes >= bytes / batches) {
+        if (bytes <= maxOverlappedBytes
+                && isLarge(waitingBytes)
+                && waitingBytes >= bytes / batches) {
             return batches <= window;
         }
         return batches < window && isDue(window);

@@ -27,14 +27,25 @@ class EnvelopeLanesTest {
                                     largeBytes, ticker, () -> 0, () -> 0, (_, _) -> {}, retry));
 
     @Test
-    void aSmallEnvelopeWaitsBehindOneLargeEntryAtMost() {
+    void aSmallEnvelopeWaitsBehindTwoLargeEntriesAtMost() {
         append(100);
         commit();
 
-        append(500_000, 500_001, 500_002, 101);
+        append(500_000, 500_000, 500_000, 500_000, 101);
         commit();
 
-        assertThat(entries).containsExactly(100, 500_000, 101, 500_001);
+        assertThat(entries).containsExactly(100, 500_000, 500_000, 101, 500_000);
+    }
+
+    @Test
+    void entriesAboveHalfAMegabyteDoNotOverlap() {
+        append(100);
+        commit();
+
+        append(1_000_000, 1_000_001, 1_000_002, 101);
+        commit();
+
+        assertThat(entries).containsExactly(100, 1_000_000, 101, 1_000_001);
     }
 
     @Test
@@ -48,14 +59,15 @@ class EnvelopeLanesTest {
     }
 
     @Test
-    void largeEntriesOverlapAgainWhenNoSmallOnesCome() {
+    void largeEnvelopesShareAnEntryAgainWhenNoSmallOnesCome() {
         append(100);
         commit();
         ticker.advance(EnvelopeLanes.CONTENTION);
 
-        append(500_000, 500_001);
+        append(500_000, 500_000, 500_000, 500_000);
+        commit();
 
-        assertThat(entries).containsExactly(100, 500_000, 500_001);
+        assertThat(entries).containsExactly(100, 500_000, 500_000, 1_000_000);
     }
 
     private void append(int... sizes) {
