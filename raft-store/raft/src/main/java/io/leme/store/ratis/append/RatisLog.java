@@ -49,6 +49,7 @@ public final class RatisLog implements EntryLog {
     private final Ticker ticker;
     private final NetworkDelay network;
     private final ReadIndex reads;
+    private final HeldReplies replies = new HeldReplies();
 
     /// The parts that bring an entry to the leader's log.
     public record Transport(
@@ -113,9 +114,19 @@ public final class RatisLog implements EntryLog {
                 leadership.isLeader()
                                 && entry.remaining()
                                         <= RatisSettings.MAX_ENTRY_BYTES - OVERHEAD_BYTES
-                        ? local.append(entry)
+                        ? appendHere(entry).thenCompose(replies::hold)
                         : CompletableFuture.completedFuture(new Outcome.NotAppended("not leader"));
         return outcome.thenApply(OutcomeCodec::encode);
+    }
+
+    /// Called on every tick, and before this member stops.
+    public void sendHeldReplies() {
+        replies.tick();
+    }
+
+    private CompletableFuture<Outcome> appendHere(ByteBuffer entry) {
+        replies.appending(entry.remaining());
+        return local.append(entry);
     }
 
     private void attempt(byte[] entry, long untilNanos, CompletableFuture<Outcome> outcome) {
@@ -158,7 +169,7 @@ public final class RatisLog implements EntryLog {
 
     private CompletableFuture<Outcome> submitOnce(byte[] entry) {
         if (leadership.isLeader()) {
-            return local.append(ByteBuffer.wrap(entry));
+            return appendHere(ByteBuffer.wrap(entry));
         }
         OptionalLong leader = leadership.leader();
         if (leader.isEmpty() || leader.getAsLong() == leadership.self()) {
