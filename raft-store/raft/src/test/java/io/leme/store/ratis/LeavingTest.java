@@ -8,6 +8,7 @@ import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Membership;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.impl.Campaign;
@@ -63,9 +64,11 @@ class LeavingTest {
                         "it has the entry",
                         () -> cluster.node(2).state().lines().contains("after"));
             } else {
+                // It is refused so quickly that a poll may never find it a candidate.
+                var removed = cluster.node(2).division();
+                Optional<Thread> timer = Campaign.timer(removed);
                 cluster.passTimeUntil(
-                        "it stands for election",
-                        () -> cluster.node(2).division().getInfo().isCandidate());
+                        "it stands for election", () -> !Campaign.timer(removed).equals(timer));
                 assertThat(cluster.node(2).state().lines()).isEmpty();
             }
         }

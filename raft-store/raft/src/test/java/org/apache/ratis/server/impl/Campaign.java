@@ -2,6 +2,7 @@ package org.apache.ratis.server.impl;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
 
@@ -37,8 +38,13 @@ public final class Campaign {
         }
     }
 
+    /// The election timer of a follower. A member gets a new one each time that it becomes one.
+    public static Optional<Thread> timer(RaftServer.Division division) {
+        return ((RaftServerImpl) division).getRole().getFollowerState().map(Thread.class::cast);
+    }
+
     /// Has the election timer of a follower look at its clock, which was moved.
     public static void wakeTimer(RaftServer.Division division) {
-        ((RaftServerImpl) division).getRole().getFollowerState().ifPresent(LockSupport::unpark);
+        timer(division).ifPresent(LockSupport::unpark);
     }
 }
