@@ -56,7 +56,7 @@ public final class EntryPacing {
     private final RetryAlarm alarm;
     private final BatchDelay delay;
     private double maxServiceNanos = Double.POSITIVE_INFINITY;
-    private long maxOverlappedBytes = Long.MAX_VALUE;
+    private boolean overlaps = true;
     private int batches;
     private long bytes;
     private long lastLeftNanos;
@@ -90,9 +90,9 @@ public final class EntryPacing {
         return this;
     }
 
-    /// Lets a large batch exceed the window only while at most so many bytes are in flight.
-    public EntryPacing overlapUpTo(long bytesInFlight) {
-        maxOverlappedBytes = bytesInFlight;
+    /// Applies the limit on batches in flight to large batches too.
+    public EntryPacing withoutOverlap() {
+        overlaps = false;
         return this;
     }
 
@@ -112,9 +112,7 @@ public final class EntryPacing {
             return false;
         }
         int window = window();
-        if (bytes <= maxOverlappedBytes
-                && isLarge(waitingBytes)
-                && waitingBytes >= bytes / batches) {
+        if (overlaps && isLarge(waitingBytes) && waitingBytes >= bytes / batches) {
             return batches <= window;
         }
         return batches < window && isDue(window);

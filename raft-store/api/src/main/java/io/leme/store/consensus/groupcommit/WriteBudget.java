@@ -25,7 +25,7 @@ final class WriteBudget {
 
     /// The longest pause of a timed lane with busy processors, as a multiple of the command's
     /// service time. Otherwise the factor is 1: large values need no more, because the leader
-    /// replicates one or two at a time.
+    /// replicates them one at a time.
     private static final double BUSY_PAUSE_FACTOR = 3;
 
     private final Ticker ticker;

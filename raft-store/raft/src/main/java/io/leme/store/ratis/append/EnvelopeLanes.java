@@ -10,9 +10,8 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /// Keeps large envelopes from queueing in the log ahead of small ones. While small ones come, large
-/// ones have a batcher of their own, which has one entry at a time with processors and disks, and a
-/// second if the first has at most [#LARGE_ENTRY_BYTES]. Otherwise all share one, whose longer
-/// entries give a higher rate.
+/// ones have a batcher of their own, which has a single entry at a time with processors and disks.
+/// Otherwise all share one, which overlaps its entries for a higher rate.
 ///
 /// Threads: any.
 public final class EnvelopeLanes {
@@ -54,7 +53,7 @@ public final class EnvelopeLanes {
                         log,
                         LARGE_ENTRY_BYTES,
                         ticker,
-                        retry -> pacing.create(LARGE_BYTES, retry).overlapUpTo(LARGE_ENTRY_BYTES));
+                        retry -> pacing.create(LARGE_BYTES, retry).withoutOverlap());
     }
 
     /// Calls [EnvelopeBatcher#preferFewEntries] on the lane for ordinary writes.

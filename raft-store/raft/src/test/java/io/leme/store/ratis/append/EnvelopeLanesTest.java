@@ -27,25 +27,14 @@ class EnvelopeLanesTest {
                                     largeBytes, ticker, () -> 0, () -> 0, (_, _) -> {}, retry));
 
     @Test
-    void aSmallEnvelopeWaitsBehindTwoLargeEntriesAtMost() {
+    void aSmallEnvelopeWaitsBehindOneLargeEntryAtMost() {
         append(100);
         commit();
 
-        append(500_000, 500_000, 500_000, 500_000, 101);
+        append(500_000, 500_001, 500_002, 101);
         commit();
 
-        assertThat(entries).containsExactly(100, 500_000, 500_000, 101, 500_000);
-    }
-
-    @Test
-    void entriesAboveHalfAMegabyteDoNotOverlap() {
-        append(100);
-        commit();
-
-        append(1_000_000, 1_000_001, 1_000_002, 101);
-        commit();
-
-        assertThat(entries).containsExactly(100, 1_000_000, 101, 1_000_001);
+        assertThat(entries).containsExactly(100, 500_000, 101, 500_001);
     }
 
     @Test
@@ -59,15 +48,14 @@ class EnvelopeLanesTest {
     }
 
     @Test
-    void largeEnvelopesShareAnEntryAgainWhenNoSmallOnesCome() {
+    void largeEntriesOverlapAgainWhenNoSmallOnesCome() {
         append(100);
         commit();
         ticker.advance(EnvelopeLanes.CONTENTION);
 
-        append(500_000, 500_000, 500_000, 500_000);
-        commit();
+        append(500_000, 500_001);
 
-        assertThat(entries).containsExactly(100, 500_000, 500_000, 1_000_000);
+        assertThat(entries).containsExactly(100, 500_000, 500_001);
     }
 
     private void append(int... sizes) {
