@@ -308,7 +308,6 @@ final class NodeAssembly {
     void close() throws IOException {
         server.closing();
         handover.transferBeforeStop();
-        log.sendHeldReplies();
         readIndex.close();
         server.close();
         RatisMetrics.ofThisProcess().closed(name());
@@ -338,7 +337,6 @@ final class NodeAssembly {
     }
 
     private void checkCallers() {
-        log.sendHeldReplies();
         channels.check();
         channels.demand().check(needsCommitsAtOnce.getAsBoolean());
         leadership.refresh();

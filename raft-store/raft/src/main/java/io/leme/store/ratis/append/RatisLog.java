@@ -49,7 +49,6 @@ public final class RatisLog implements EntryLog {
     private final Ticker ticker;
     private final NetworkDelay network;
     private final ReadIndex reads;
-    private final HeldReplies replies = new HeldReplies();
 
     /// The parts that bring an entry to the leader's log.
     public record Transport(
@@ -114,19 +113,9 @@ public final class RatisLog implements EntryLog {
                 leadership.isLeader()
                                 && entry.remaining()
                                         <= RatisSettings.MAX_ENTRY_BYTES - OVERHEAD_BYTES
-                        ? appendHere(entry).thenCompose(replies::hold)
+                        ? local.append(entry)
                         : CompletableFuture.completedFuture(new Outcome.NotAppended("not leader"));
         return outcome.thenApply(OutcomeCodec::encode);
-    }
-
-    /// Called on every tick, and before this member stops.
-    public void sendHeldReplies() {
-        replies.tick();
-    }
-
-    private CompletableFuture<Outcome> appendHere(ByteBuffer entry) {
-        replies.appending(entry.remaining());
-        return local.append(entry);
     }
 
     private void attempt(byte[] entry, long untilNanos, CompletableFuture<Outcome> outcome) {
@@ -169,7 +158,7 @@ public final class RatisLog implements EntryLog {
 
     private CompletableFuture<Outcome> submitOnce(byte[] entry) {
         if (leadership.isLeader()) {
-            return appendHere(ByteBuffer.wrap(entry));
+            return local.append(ByteBuffer.wrap(entry));
         }
         OptionalLong leader = leadership.leader();
         if (leader.isEmpty() || leader.getAsLong() == leadership.self()) {
