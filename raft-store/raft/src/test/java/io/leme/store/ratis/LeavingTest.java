@@ -64,11 +64,13 @@ class LeavingTest {
                         "it has the entry",
                         () -> cluster.node(2).state().lines().contains("after"));
             } else {
-                // It is refused so quickly that a poll may never find it a candidate.
+                // A poll may miss the short time as a candidate, so this waits for the new election
+                // timer that the member gets when the election is lost.
                 var removed = cluster.node(2).division();
                 Optional<Thread> timer = Campaign.timer(removed);
                 cluster.passTimeUntil(
-                        "it stands for election", () -> !Campaign.timer(removed).equals(timer));
+                        "its election timer is replaced",
+                        () -> !Campaign.timer(removed).equals(timer));
                 assertThat(cluster.node(2).state().lines()).isEmpty();
             }
         }

@@ -38,7 +38,8 @@ public final class Campaign {
         }
     }
 
-    /// The election timer of a follower. A member gets a new one each time that it becomes one.
+    /// The election timer of a follower. Ratis starts a new timer whenever a member becomes a
+    /// follower.
     public static Optional<Thread> timer(RaftServer.Division division) {
         return ((RaftServerImpl) division).getRole().getFollowerState().map(Thread.class::cast);
     }
