@@ -16,7 +16,8 @@ import java.time.Duration;
 public final class MemberLeases implements Leadership.Listener {
     private static final Duration EXPIRY_CHECK = Duration.ofMillis(100);
 
-    /// Time between two batches while many leases expire.
+    /// Time between two checks while leases expire. Frequent checks keep each batch of expiries
+    /// short, and with it the wait of the writes behind it.
     private static final Duration NEXT_BATCH = Duration.ofMillis(20);
 
     private final Applier state;
@@ -81,8 +82,7 @@ public final class MemberLeases implements Leadership.Listener {
 
     private void expire(PeriodicTasks tasks) {
         expiring = false;
-        clock.expireDue();
-        if (!suspended && clock.hasDueLeases()) {
+        if (clock.expireDue() && !suspended) {
             expiring = true;
             tasks.submitAfter(NEXT_BATCH, () -> expire(tasks));
         }

@@ -245,12 +245,14 @@ public final class LeaseClock {
 
     /// Proposes the expiry of the leases whose deadline has passed. A proposal that failed is
     /// repeated later.
-    public void expireDue() {
+    ///
+    /// @return whether a lease may have been due, also if its expiry has to wait
+    public boolean expireDue() {
         List<TimedLease> due;
         long term;
         synchronized (this) {
             if (leadingTerm.isEmpty()) {
-                return;
+                return false;
             }
             term = leadingTerm.getAsLong();
             due = takeDue();
@@ -259,10 +261,10 @@ public final class LeaseClock {
             expiry.propose(lease.id, term)
                     .whenComplete((applied, failure) -> finished(lease, term));
         }
+        return !due.isEmpty() || hasDueLeases();
     }
 
-    /// Whether [#expireDue] has left leases whose deadline may have passed.
-    public synchronized boolean hasDueLeases() {
+    private synchronized boolean hasDueLeases() {
         return !deadlines.isEmpty() && deadlines.element().checkAt <= now();
     }
 

@@ -175,6 +175,30 @@ class LeaseClockTest {
     }
 
     @Test
+    void aCheckReportsWhetherLeasesWereDue() {
+        clock.elected(1);
+        clock.granted(5, 10);
+        assertThat(clock.expireDue()).isFalse();
+
+        ticker.advance(Duration.ofSeconds(10));
+
+        assertThat(clock.expireDue()).isTrue();
+        assertThat(clock.expireDue()).isFalse();
+    }
+
+    @Test
+    void aCheckReportsDueLeasesWhoseExpiryHasToWait() {
+        clock.elected(1);
+        for (int id = 0; id <= LeaseClock.MAX_PENDING_EXPIRIES; id++) {
+            clock.granted(id, 10);
+        }
+        pass(Duration.ofSeconds(10));
+
+        assertThat(clock.expireDue()).isTrue();
+        assertThat(ends).hasSize(LeaseClock.MAX_PENDING_EXPIRIES);
+    }
+
+    @Test
     void idsAreListedByTheTimeTheyHaveLeft() {
         clock.elected(1);
         clock.granted(1, 30);
