@@ -96,7 +96,7 @@ public final class BenchCommands {
                 delete-prefix, label-watches, namespace, definitions (default: all).
             * --scale N = 100  Percentage of each row's usual N.
             * --duration DURATION = 2s  Least time for which a row is measured.
-            --rounds N = 5  Least number of measurements at each size.
+            --rounds N = 15  Least number of measurements at each size.
             --warm-up DURATION = 2s  Unmeasured rounds before those.
             * --etcd PROGRAM  Also measure this etcd binary.
             --earlier PROGRAM  Also measure an earlier release, given by its `leme` script.

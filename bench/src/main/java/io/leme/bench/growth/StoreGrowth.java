@@ -84,6 +84,10 @@ public final class StoreGrowth {
 
     private static final int PUTS = 500;
     private static final int FEW_PUTS = 20;
+    private static final int WARM_UP_REQUESTS = 1000;
+
+    /// How long a server may go on flushing after it has answered a few megabytes of puts.
+    private static final Duration BACKGROUND_WORK = Duration.ofMillis(300);
 
     private final Connections connections;
     private final Closer closer;
@@ -178,8 +182,13 @@ public final class StoreGrowth {
                 WatchStreams.watch(
                         connections, 1, i -> otherWatch(i).setPrevKv(true).build(), events));
         Load large = Loads.put(connections, KeyGenerator.ofObjects(PREFIX, FEW_KEYS.count(), size));
+        // The timed request is rare in this row, so the JVM would not compile its code otherwise.
+        for (int i = 0; i < WARM_UP_REQUESTS; i++) {
+            Loads.putAll(connections, FEW_KEYS);
+        }
         return () -> {
             send(large, FEW_KEYS.count());
+            Thread.sleep(BACKGROUND_WORK);
             // This put is not timed, because group commit delays the first write after a burst.
             Loads.putAll(connections, new KeyGenerator("other/", 1, 0));
             long nanos = time(() -> Loads.putAll(connections, FEW_KEYS));
