@@ -86,7 +86,7 @@ public final class StoreGrowth {
     private static final int FEW_PUTS = 20;
     private static final int WARM_UP_REQUESTS = 1000;
 
-    /// How long a server may go on flushing after it has answered a few megabytes of puts.
+    /// The wait after large puts, so that their background work does not slow the timed request.
     private static final Duration BACKGROUND_WORK = Duration.ofMillis(300);
 
     private final Connections connections;
@@ -182,7 +182,7 @@ public final class StoreGrowth {
                 WatchStreams.watch(
                         connections, 1, i -> otherWatch(i).setPrevKv(true).build(), events));
         Load large = Loads.put(connections, KeyGenerator.ofObjects(PREFIX, FEW_KEYS.count(), size));
-        // The timed request is rare in this row, so the JVM would not compile its code otherwise.
+        // Warms up the timed request, because the rounds send too few for the JVM to compile it.
         for (int i = 0; i < WARM_UP_REQUESTS; i++) {
             Loads.putAll(connections, FEW_KEYS);
         }

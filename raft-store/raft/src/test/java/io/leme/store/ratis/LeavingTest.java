@@ -64,8 +64,8 @@ class LeavingTest {
                         "it has the entry",
                         () -> cluster.node(2).state().lines().contains("after"));
             } else {
-                // A poll may miss the short time as a candidate, so this waits for the new election
-                // timer that the member gets when the election is lost.
+                // The member gets a new timer when it loses its election. The test waits for that,
+                // because the member may be a candidate for less time than one poll.
                 var removed = cluster.node(2).division();
                 Optional<Thread> timer = Campaign.timer(removed);
                 cluster.passTimeUntil(

@@ -16,8 +16,8 @@ import java.time.Duration;
 public final class MemberLeases implements Leadership.Listener {
     private static final Duration EXPIRY_CHECK = Duration.ofMillis(100);
 
-    /// Time between two checks while leases expire. Frequent checks keep each batch of expiries
-    /// short, and with it the wait of the writes behind it.
+    /// The interval of checks while leases expire. It is short, because other writes wait behind
+    /// all expiries of one check.
     private static final Duration NEXT_BATCH = Duration.ofMillis(20);
 
     private final Applier state;

@@ -246,7 +246,7 @@ public final class LeaseClock {
     /// Proposes the expiry of the leases whose deadline has passed. A proposal that failed is
     /// repeated later.
     ///
-    /// @return whether a lease may have been due, also if its expiry has to wait
+    /// @return true if an expiry was proposed, or if more leases may be due
     public boolean expireDue() {
         List<TimedLease> due;
         long term;

@@ -90,7 +90,8 @@ public final class EntryPacing {
         return this;
     }
 
-    /// Applies the limit on batches in flight to large batches too.
+    /// Makes large batches keep the limit of batches in flight. By default they may exceed it by
+    /// one.
     public EntryPacing withoutOverlap() {
         overlaps = false;
         return this;

@@ -9,9 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 
-/// Keeps large envelopes from queueing in the log ahead of small ones. While small ones come, large
-/// ones have a batcher of their own, which has a single entry at a time with processors and disks.
-/// Otherwise all share one, which overlaps its entries for a higher rate.
+/// Keeps large envelopes from queueing in the log ahead of small ones. While small envelopes
+/// arrive, large ones go to a separate batcher, which lets members process only one large entry at
+/// a time. Otherwise all envelopes share a batcher, which keeps more entries in flight for a higher
+/// rate.
 ///
 /// Threads: any.
 public final class EnvelopeLanes {
