@@ -29,7 +29,7 @@ final class HistoryRead {
     /// A step that has passed over fewer events is not worth a block of the index.
     private static final int MIN_BLOCK_EVENTS = 256;
 
-    /// With more ranges than this, reading a block is cheaper than probing its summary.
+    /// Reading a block is cheaper than testing more ranges than this against its summary.
     private static final int MAX_PROBES = 2048;
 
     /// A unit of work is one match or one probe.
@@ -64,7 +64,7 @@ final class HistoryRead {
 
     private final Map<Bytes, List<Share>> byKey = new HashMap<>();
     private final IntervalTree<List<Share>> byRange = new IntervalTree<>();
-    private final List<KeySummary.Probe> probes = new ArrayList<>();
+    private final Map<Integer, List<KeySummary.Probe>> probesByHash = new HashMap<>();
     private boolean withPrevious;
     private long shares;
     private long work;
@@ -181,14 +181,19 @@ final class HistoryRead {
         }
     }
 
+    /// Goes through the hashes of the ranges or those of the block, whichever are fewer, so that
+    /// skipping a block stays cheaper than reading it for any number of watchers.
     private boolean mayOverlap(KeySummary keys) {
-        if (probes.size() > MAX_PROBES) {
-            return true;
-        }
-        for (KeySummary.Probe probe : probes) {
-            work++;
-            if (keys.mayOverlap(probe)) {
-                return true;
+        Iterable<Integer> hashes =
+                probesByHash.size() <= keys.hashCount() ? probesByHash.keySet() : keys.hashes();
+        int tested = 0;
+        for (Integer hash : hashes) {
+            List<KeySummary.Probe> probes = probesByHash.getOrDefault(hash, List.of());
+            work += Math.clamp(probes.size(), 1, MAX_PROBES);
+            for (KeySummary.Probe probe : probes) {
+                if (++tested > MAX_PROBES || keys.mayOverlap(probe)) {
+                    return true;
+                }
             }
         }
         return false;
@@ -251,7 +256,8 @@ final class HistoryRead {
             List<Share> known = range.isSingle() ? byKey.get(range.from()) : byRange.get(range);
             if (known == null) {
                 known = new ArrayList<>(1);
-                probes.add(KeySummary.Probe.of(range));
+                var probe = KeySummary.Probe.of(range);
+                probesByHash.computeIfAbsent(probe.hash(), _ -> new ArrayList<>(1)).add(probe);
                 if (range.isSingle()) {
                     byKey.put(range.from(), known);
                 } else {

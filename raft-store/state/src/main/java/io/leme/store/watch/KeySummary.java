@@ -83,6 +83,15 @@ final class KeySummary {
         }
     }
 
+    /// The hashes of the probes that may overlap.
+    Iterable<Integer> hashes() {
+        return () -> Arrays.stream(sortedHashes).iterator();
+    }
+
+    int hashCount() {
+        return sortedHashes.length;
+    }
+
     boolean mayOverlap(Probe probe) {
         if (Arrays.binarySearch(sortedHashes, probe.hash) < 0) {
             return false;

@@ -54,6 +54,26 @@ class CatchUpTest {
     }
 
     @Test
+    void thousandsOfWatchersOfQuietKeysSkipTheEventsOfOthers() {
+        fill(200, 100, i -> "/churn/" + i, "");
+        stream.create(spec(key("/other"), 2));
+        finish();
+        under.store.rows.set(0);
+
+        under.whileHeldUp(() -> {
+            stream.create(spec(key("/churn/700"), 2));
+            stream.create(spec(prefix("/churn/1999"), 2));
+            IntStream.range(0, 5000).forEach(i -> stream.create(spec(key("/churn/" + i + "x"), 2)));
+        });
+        finish();
+
+        List<WatchMessage> messages = client.take();
+        assertThat(events(messages, 1)).containsExactly("PUT /churn/700= @9");
+        assertThat(events(messages, 2)).hasSize(11);
+        assertThat(under.store.rows).hasValueLessThan(5000);
+    }
+
+    @Test
     void aConnectionGetsItsTurnWhileOthersAreFurtherBehind() {
         fill(4000, 1, _ -> "k", "x".repeat(2000));
         for (int i = 0; i < 5; i++) {
