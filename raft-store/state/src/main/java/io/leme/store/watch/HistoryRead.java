@@ -29,7 +29,7 @@ final class HistoryRead {
     /// A step that has passed over fewer events is not worth a block of the index.
     private static final int MIN_BLOCK_EVENTS = 256;
 
-    /// Reading a block is cheaper than testing more ranges than this against its summary.
+    /// The most ranges to test against one block, because reading it is cheaper than more tests.
     private static final int MAX_PROBES = 2048;
 
     /// A unit of work is one match or one probe.
@@ -181,8 +181,8 @@ final class HistoryRead {
         }
     }
 
-    /// Goes through the hashes of the ranges or those of the block, whichever are fewer, so that
-    /// skipping a block stays cheaper than reading it for any number of watchers.
+    /// Returns whether a block may have a watched key. It iterates over the smaller set of hashes,
+    /// the watchers' or the block's, because thousands of watchers may share a read.
     private boolean mayOverlap(KeySummary keys) {
         Iterable<Integer> hashes =
                 probesByHash.size() <= keys.hashCount() ? probesByHash.keySet() : keys.hashes();

@@ -83,7 +83,7 @@ final class KeySummary {
         }
     }
 
-    /// The hashes of the probes that may overlap.
+    /// Returns the hashes of the keys and their prefixes. Only a probe with one of them can match.
     Iterable<Integer> hashes() {
         return () -> Arrays.stream(sortedHashes).iterator();
     }
