@@ -31,6 +31,8 @@ public final class HeapSslHandler extends SslHandler {
     /// The last write that went through Netty's queue, which later ones must not overtake.
     private @Nullable ChannelFuture queued;
 
+    private boolean removed;
+
     /// @param engine of the JDK, which takes one record at a time
     /// @param handshakes runs their computations
     public HeapSslHandler(SSLEngine engine, Executor handshakes) {
@@ -41,7 +43,7 @@ public final class HeapSslHandler extends SslHandler {
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise)
             throws Exception {
-        if (!(message instanceof ByteBuf plaintext)) {
+        if (removed || !(message instanceof ByteBuf plaintext)) {
             super.write(context, message, promise);
             return;
         }
@@ -64,8 +66,10 @@ public final class HeapSslHandler extends SslHandler {
     }
 
     /// Moves unflushed writes to Netty's queue, because Netty releases and fails those on removal.
+    /// What their listeners write meanwhile goes there too, because no flush will follow.
     @Override
     public void handlerRemoved0(ChannelHandlerContext context) throws Exception {
+        removed = true;
         queueBatch(context);
         super.handlerRemoved0(context);
     }

@@ -147,15 +147,17 @@ public final class FrameCoalescer extends EmptyFlushFilter {
         super.flush(context);
     }
 
-    /// Fails the frames that were not flushed before the connection ended.
+    /// Fails the frames that were not flushed before the connection ended, and those that their
+    /// listeners write: HTTP/2 answers a failed RST_STREAM with a GOAWAY.
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         pings.cancel();
-        ByteBuf left = joined;
-        if (left != null) {
+        while (joined != null) {
+            joined.release();
             joined = null;
-            left.release();
-            complete(promises, context.newFailedFuture(new ClosedChannelException()));
+            List<ChannelPromise> failed = promises;
+            promises = new ArrayList<>();
+            complete(failed, context.newFailedFuture(new ClosedChannelException()));
         }
     }
 }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.channels.ClosedChannelException;
 import org.junit.jupiter.api.AfterEach;
@@ -62,6 +65,22 @@ class FrameCoalescerTest {
         channel.flush();
         assertThat(left()).isEmpty();
         assertThat(late.cause()).isInstanceOf(ClosedChannelException.class);
+    }
+
+    @Test
+    void aFrameThatAListenerWritesDuringTheCloseFailsToo() {
+        channel.pipeline().addLast(new ChannelInboundHandlerAdapter());
+        ChannelHandlerContext http2 = channel.pipeline().lastContext();
+        ChannelPromise goAway = channel.newPromise();
+        ChannelFuture reset = http2.write(frame("reset"));
+        var _ =
+                reset.addListener(_ -> {
+                    var _ = http2.write(frame("go away"), goAway);
+                });
+
+        var _ = channel.close();
+
+        assertThat(goAway.cause()).isInstanceOf(ClosedChannelException.class);
     }
 
     private static ByteBuf frame(String text) {

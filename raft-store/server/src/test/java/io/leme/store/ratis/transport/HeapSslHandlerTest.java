@@ -14,6 +14,9 @@ import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.buffer.UnpooledHeapByteBuf;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
@@ -147,6 +150,26 @@ class HeapSslHandlerTest {
         assertThat(server.isOpen()).isFalse();
         assertThat(write.cause()).isNotNull();
         assertThat(message.refCnt()).isZero();
+    }
+
+    @Test
+    void whatAListenerWritesDuringTheCloseIsFailedAndReleased() throws IOException {
+        connect("TLSv1.3");
+        server.pipeline().addLast(new ChannelInboundHandlerAdapter());
+        ChannelHandlerContext http2 = server.pipeline().lastContext();
+        ByteBuf goAway = text("go away");
+        ChannelPromise written = server.newPromise();
+        ChannelFuture reset = http2.write(text("reset"));
+        var _ =
+                reset.addListener(_ -> {
+                    var _ = http2.write(goAway, written);
+                });
+
+        var _ = server.pipeline().firstContext().close();
+        server.runPendingTasks();
+
+        assertThat(written.cause()).isNotNull();
+        assertThat(goAway.refCnt()).isZero();
     }
 
     @Test
