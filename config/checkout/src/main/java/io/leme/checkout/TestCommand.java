@@ -12,7 +12,8 @@ import java.util.List;
 record TestCommand(Checkout checkout, CommandLine line) {
     private static final String CLASS = "[^-a-z./].*";
 
-    /// The tags of the tests that `--all` adds, unless they are stories.
+    /// The tags of the tests that `--all` adds, unless they are stories. The property `groups` of
+    /// the root POM has the same list.
     private static final String LONG_TESTS = "cluster|interleavings|process|server|slow";
 
     /// Fuzzing needs Maven, because Jazzer is only on its class path.

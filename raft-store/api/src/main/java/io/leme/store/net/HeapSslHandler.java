@@ -66,7 +66,8 @@ public final class HeapSslHandler extends SslHandler {
     }
 
     /// Moves unflushed writes to Netty's queue, because Netty releases and fails those on removal.
-    /// What their listeners write meanwhile goes there too, because no flush will follow.
+    /// If the listener of a failed write writes again, that also goes to Netty's queue, because no
+    /// flush will follow.
     @Override
     public void handlerRemoved0(ChannelHandlerContext context) throws Exception {
         removed = true;

@@ -29,7 +29,8 @@ final class HistoryRead {
     /// A step that has passed over fewer events is not worth a block of the index.
     private static final int MIN_BLOCK_EVENTS = 256;
 
-    /// The most ranges to test against one block, because reading it is cheaper than more tests.
+    /// After this many watched ranges have been tested against a block's summary, the block is
+    /// read, because that is cheaper than further tests.
     private static final int MAX_PROBES = 2048;
 
     /// A unit of work is one match or one probe.

@@ -86,9 +86,10 @@ public final class PacedWriter extends ChannelOutboundHandlerAdapter {
     /// Also called when the connection has closed.
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        unread.add(-unread.bytes());
         if (!waiting.isEmpty()) {
             waiting.releaseAndFailAll(new ClosedChannelException());
         }
+        // Comes last, because the listener of a failed write may write again.
+        unread.add(-unread.bytes());
     }
 }

@@ -18,15 +18,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PacedWriterTest {
+    private static final long LIMIT_BYTES = 64 << 20;
+
     @AutoClose private final EmbeddedConnection connection = new EmbeddedConnection();
     private final EmbeddedChannel channel = connection.channel();
     private final byte[] large = new byte[3 * LoopTurns.WRITE_BYTES + 7];
+    private final ResponseMemory memory = new ResponseMemory(LIMIT_BYTES, this::exceeds);
     private boolean scarce;
+    private long allowedBytes;
 
     @BeforeEach
     void open() {
         new Random(1).nextBytes(large);
-        channel.pipeline().addLast(new PacedWriter(channel, new ResponseMemory(0, _ -> scarce)));
+        channel.pipeline().addLast(new PacedWriter(channel, memory));
     }
 
     @Test
@@ -59,6 +63,33 @@ class PacedWriterTest {
 
         assertThat(channel.isOpen()).isFalse();
         assertThat(written.cause()).isInstanceOf(ClosedChannelException.class);
+    }
+
+    @Test
+    void aWriteDuringRemovalDoesNotStayCounted() {
+        ChannelHandlerContext later =
+                channel.pipeline().addLast(new ChannelOutboundHandlerAdapter()).lastContext();
+        var _ =
+                later.write(Unpooled.wrappedBuffer(large))
+                        .addListener(_ -> {
+                            var _ = later.write(Unpooled.wrappedBuffer(large));
+                        });
+        assertThat(countedBytes()).isPositive();
+
+        var _ = channel.close();
+
+        assertThat(countedBytes()).isZero();
+    }
+
+    /// Unread responses raise the limit of other connections by their size.
+    private long countedBytes() {
+        var _ = memory.isFull();
+        return allowedBytes - LIMIT_BYTES;
+    }
+
+    private boolean exceeds(long bytes) {
+        allowedBytes = bytes;
+        return scarce;
     }
 
     private void awaitCheck() {
