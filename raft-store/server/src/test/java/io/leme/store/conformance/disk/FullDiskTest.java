@@ -15,6 +15,7 @@ import io.grpc.health.v1.HealthGrpc;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.Promised;
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Ticker;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
@@ -25,6 +26,7 @@ import io.leme.store.conformance.process.Space;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
 import io.leme.store.storage.space.FreeSpace;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -39,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -177,6 +180,31 @@ class FullDiskTest {
             try (RocksBackend state = RocksBackend.open(directory)) {
                 writeOverlappingFiles(state, 1, 1);
                 // Waits for a compaction that has begun, and would report its failure.
+                assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");
+            }
+        }
+    }
+
+    @Test
+    void aDefragmentationDoesNotFillTheDiskWhileItsGuardIsDelayed() throws IOException {
+        Thread caller = Thread.currentThread();
+        // Delays each check of the guard, as a pause of the JVM would. RocksDB writes on meanwhile.
+        Ticker delaying =
+                () -> {
+                    if (Thread.currentThread() != caller) {
+                        LockSupport.parkNanos(Duration.ofMillis(700).toNanos());
+                    }
+                    return System.nanoTime();
+                };
+        try (SmallDisk disk = SmallDisk.mount(128)) {
+            Path directory = disk.root().resolve("state");
+            try (RocksBackend state = RocksBackend.open(directory)) {
+                writeOverlappingFiles(state, 2, 100);
+            }
+            leave(disk.root().resolve("other"), 6 << 20);
+
+            try (RocksBackend state =
+                    RocksBackend.open(directory, RocksLatencyMetrics.NONE, delaying)) {
                 assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");
             }
         }

@@ -31,6 +31,14 @@ final class CompactionGuard implements AutoCloseable {
     /// With more free space, no disk is filled between two rare checks.
     private static final long AMPLE_BYTES = 32L << 30;
 
+    /// The shortest time in which RocksDB may fill the free space. Without a limit on its rate, it
+    /// could do so between two checks.
+    private static final Duration FILL = CHECK.multipliedBy(5);
+
+    /// The same during a manual compaction, which goes on until the disk is nearly full. It has to
+    /// outlast a delayed check, because a pause of the JVM does not stop RocksDB.
+    private static final Duration MANUAL_FILL = Duration.ofSeconds(3);
+
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     /// An automatic compaction notices that it was aborted after at most this many rows.
@@ -96,7 +104,7 @@ final class CompactionGuard implements AutoCloseable {
             database.resumeAllCompactions();
         }
         manual = options;
-        check();
+        check(ticker.nanos());
     }
 
     synchronized void endManual() {
@@ -108,13 +116,13 @@ final class CompactionGuard implements AutoCloseable {
     }
 
     private void watch() {
-        while (check()) {
+        while (check(ticker.nanos())) {
             LockSupport.parkNanos((ample ? RARE_CHECK : CHECK).toNanos());
         }
     }
 
     /// @return false when closed
-    private synchronized boolean check() {
+    private synchronized boolean check(long nowNanos) {
         if (closed) {
             return false;
         }
@@ -124,8 +132,8 @@ final class CompactionGuard implements AutoCloseable {
         long free = space.freeBytes();
         ample = free > AMPLE_BYTES && !paused;
         long floor = space.margins().compactionFloorBytes();
-        // At this rate, filling the disk takes five checks. Without a limit, it may take one.
-        rate.setBytesPerSecond(2 * Math.clamp(free, floor, PLENTY_BYTES * 8));
+        Duration fill = manual == null ? FILL : MANUAL_FILL;
+        rate.setBytesPerSecond(Math.clamp(free, floor, AMPLE_BYTES) * 1000 / fill.toMillis());
         if (manual != null) {
             if (free < floor) {
                 manual.setCanceled(true);
@@ -134,7 +142,7 @@ final class CompactionGuard implements AutoCloseable {
             if (pause()) {
                 LOG.info("compactions of {} wait for more free space", directory);
             }
-        } else if (free > 2 * freeAtPauseBytes || ticker.nanos() - pausedNanos > RETRY.toNanos()) {
+        } else if (free > 2 * freeAtPauseBytes || nowNanos - pausedNanos > RETRY.toNanos()) {
             resume();
         }
         return true;
