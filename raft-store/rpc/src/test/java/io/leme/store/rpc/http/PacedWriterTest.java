@@ -81,7 +81,7 @@ class PacedWriterTest {
         assertThat(countedBytes()).isZero();
     }
 
-    /// Unread responses raise the limit of other connections by their size.
+    /// Returns the unread bytes in `memory`, which adds them to the limit that it asks about.
     private long countedBytes() {
         var _ = memory.isFull();
         return allowedBytes - LIMIT_BYTES;

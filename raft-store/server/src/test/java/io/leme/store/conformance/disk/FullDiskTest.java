@@ -6,6 +6,7 @@ import static io.leme.store.conformance.process.Space.forgetAll;
 import static io.leme.store.conformance.process.Space.isFull;
 import static io.leme.store.conformance.process.Space.putLarge;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
@@ -41,6 +42,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -187,15 +190,6 @@ class FullDiskTest {
 
     @Test
     void aDefragmentationDoesNotFillTheDiskWhileItsGuardIsDelayed() throws IOException {
-        Thread caller = Thread.currentThread();
-        // Delays each check of the guard, as a pause of the JVM would. RocksDB writes on meanwhile.
-        Ticker delaying =
-                () -> {
-                    if (Thread.currentThread() != caller) {
-                        LockSupport.parkNanos(Duration.ofMillis(700).toNanos());
-                    }
-                    return System.nanoTime();
-                };
         try (SmallDisk disk = SmallDisk.mount(128)) {
             Path directory = disk.root().resolve("state");
             try (RocksBackend state = RocksBackend.open(directory)) {
@@ -203,20 +197,63 @@ class FullDiskTest {
             }
             leave(disk.root().resolve("other"), 6 << 20);
 
-            try (RocksBackend state =
-                    RocksBackend.open(directory, RocksLatencyMetrics.NONE, delaying)) {
+            try (RocksBackend state = openWithDelayedGuard(directory, new Semaphore(0))) {
                 assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");
             }
         }
     }
 
+    @Test
+    void anAutomaticCompactionDoesNotFillTheDiskWhileItsGuardIsDelayed() throws Exception {
+        try (SmallDisk disk = SmallDisk.mount(128)) {
+            Path directory = disk.root().resolve("state");
+            Path other = disk.root().resolve("other");
+            // The twelfth file makes a compaction due. Its rows are small, so it may begin.
+            try (RocksBackend state = RocksBackend.open(directory)) {
+                writeOverlappingFiles(state, 11, 3000, 1 << 10);
+                leave(other, 7 << 20);
+                writeOverlappingFiles(state, 1, 3000, 1 << 10);
+            }
+            Files.delete(other);
+            leave(other, 12 << 20);
+
+            var checks = new Semaphore(0);
+            try (RocksBackend state = openWithDelayedGuard(directory, checks)) {
+                assertThat(checks.tryAcquire(4, 1, TimeUnit.MINUTES)).isTrue();
+                assertThatCode(() -> writeOverlappingFiles(state, 1, 1)).doesNotThrowAnyException();
+            }
+        }
+    }
+
+    /// Delays each check of the free space, as a pause of the JVM would. RocksDB writes on
+    /// meanwhile.
+    ///
+    /// @param checks gets a permit after each delay
+    private static RocksBackend openWithDelayedGuard(Path directory, Semaphore checks) {
+        Thread caller = Thread.currentThread();
+        Ticker delaying =
+                () -> {
+                    if (Thread.currentThread() != caller) {
+                        LockSupport.parkNanos(Duration.ofMillis(700).toNanos());
+                        checks.release();
+                    }
+                    return System.nanoTime();
+                };
+        return RocksBackend.open(directory, RocksLatencyMetrics.NONE, delaying);
+    }
+
     /// Each row has 100 KB.
     private static void writeOverlappingFiles(RocksBackend state, int files, int rowsEach) {
+        writeOverlappingFiles(state, files, rowsEach, 100 << 10);
+    }
+
+    private static void writeOverlappingFiles(
+            RocksBackend state, int files, int rowsEach, int rowBytes) {
         var random = new Random(1);
         for (int file = 0; file < files; file++) {
             Batch rows = state.newBatch();
             for (int i = 0; i < rowsEach; i++) {
-                byte[] value = new byte[100 << 10];
+                byte[] value = new byte[rowBytes];
                 random.nextBytes(value);
                 rows.put(Table.PAST, Bytes.utf8(i + "/" + file), Bytes.wrap(value));
             }

@@ -31,13 +31,12 @@ final class CompactionGuard implements AutoCloseable {
     /// With more free space, no disk is filled between two rare checks.
     private static final long AMPLE_BYTES = 32L << 30;
 
-    /// The shortest time in which RocksDB may fill the free space. Without a limit on its rate, it
-    /// could do so between two checks.
-    private static final Duration FILL = CHECK.multipliedBy(5);
+    /// RocksDB's rate is limited so that it needs at least this long to fill the free space. This
+    /// outlasts a late check, because a pause of the JVM does not stop RocksDB.
+    private static final Duration FILL = Duration.ofSeconds(3);
 
-    /// The same during a manual compaction, which goes on until the disk is nearly full. It has to
-    /// outlast a delayed check, because a pause of the JVM does not stop RocksDB.
-    private static final Duration MANUAL_FILL = Duration.ofSeconds(3);
+    /// Replaces [#FILL] while compactions wait for space, because only flushes write then.
+    private static final Duration FLUSH_FILL = Duration.ofMillis(500);
 
     private static final Duration RETRY = Duration.ofMinutes(1);
 
@@ -132,13 +131,17 @@ final class CompactionGuard implements AutoCloseable {
         long free = space.freeBytes();
         ample = free > AMPLE_BYTES && !paused;
         long floor = space.margins().compactionFloorBytes();
-        Duration fill = manual == null ? FILL : MANUAL_FILL;
+        boolean waitsForSpace =
+                manual == null
+                        && free < PLENTY_BYTES
+                        && free < space.margins().workingBytes() + bytesToKeep();
+        Duration fill = waitsForSpace ? FLUSH_FILL : FILL;
         rate.setBytesPerSecond(Math.clamp(free, floor, AMPLE_BYTES) * 1000 / fill.toMillis());
         if (manual != null) {
             if (free < floor) {
                 manual.setCanceled(true);
             }
-        } else if (free < PLENTY_BYTES && free < space.margins().workingBytes() + bytesToKeep()) {
+        } else if (waitsForSpace) {
             if (pause()) {
                 LOG.info("compactions of {} wait for more free space", directory);
             }
