@@ -42,6 +42,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -197,7 +198,7 @@ class FullDiskTest {
             }
             leave(disk.root().resolve("other"), 6 << 20);
 
-            try (RocksBackend state = openWithDelayedGuard(directory, new Semaphore(0))) {
+            try (RocksBackend state = open(directory, FullDiskTest::delay)) {
                 assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");
             }
         }
@@ -218,28 +219,62 @@ class FullDiskTest {
             leave(other, 12 << 20);
 
             var checks = new Semaphore(0);
-            try (RocksBackend state = openWithDelayedGuard(directory, checks)) {
+            Runnable countedDelay =
+                    () -> {
+                        delay();
+                        checks.release();
+                    };
+            try (RocksBackend state = open(directory, countedDelay)) {
                 assertThat(checks.tryAcquire(4, 1, TimeUnit.MINUTES)).isTrue();
                 assertThatCode(() -> writeOverlappingFiles(state, 1, 1)).doesNotThrowAnyException();
             }
         }
     }
 
-    /// Delays each check of the free space, as a pause of the JVM would. RocksDB writes on
-    /// meanwhile.
-    ///
-    /// @param checks gets a permit after each delay
-    private static RocksBackend openWithDelayedGuard(Path directory, Semaphore checks) {
-        Thread caller = Thread.currentThread();
-        Ticker delaying =
+    @Test
+    void aDefragmentationWhoseSpaceIsTakenReportsAFullDisk() throws IOException {
+        try (SmallDisk disk = SmallDisk.mount(128)) {
+            Path directory = disk.root().resolve("state");
+            Path other = disk.root().resolve("other");
+            try (RocksBackend state = RocksBackend.open(directory)) {
+                writeOverlappingFiles(state, 2, 2400, 5 << 10);
+            }
+            leave(other, 20 << 20);
+
+            // The guard is held after its first check, so that RocksDB keeps writing slowly.
+            var checks = new Semaphore(1);
+            try (RocksBackend state = open(directory, checks::acquireUninterruptibly)) {
+                Eventually.eventually("the second check", checks::hasQueuedThreads);
+                Files.delete(other);
+                long free = FreeSpace.of(directory).freeBytes();
+                var defragmentation = CompletableFuture.runAsync(state::compact);
+                Eventually.eventually(
+                        "the first output",
+                        () -> FreeSpace.of(directory).freeBytes() < free - (1 << 20));
+                leave(other, 13 << 20);
+                checks.release(Integer.MAX_VALUE);
+
+                assertThatThrownBy(defragmentation::join)
+                        .hasMessageContaining("database space exceeded");
+            }
+        }
+    }
+
+    /// @param beforeCheck is run by the thread that checks the free space
+    private static RocksBackend open(Path directory, Runnable beforeCheck) {
+        Ticker ticker =
                 () -> {
-                    if (Thread.currentThread() != caller) {
-                        LockSupport.parkNanos(Duration.ofMillis(700).toNanos());
-                        checks.release();
+                    if (Thread.currentThread().getName().equals("compaction-guard")) {
+                        beforeCheck.run();
                     }
                     return System.nanoTime();
                 };
-        return RocksBackend.open(directory, RocksLatencyMetrics.NONE, delaying);
+        return RocksBackend.open(directory, RocksLatencyMetrics.NONE, ticker);
+    }
+
+    /// Stands for a pause of the JVM, during which RocksDB writes on.
+    private static void delay() {
+        LockSupport.parkNanos(Duration.ofMillis(700).toNanos());
     }
 
     /// Each row has 100 KB.

@@ -131,22 +131,21 @@ final class CompactionGuard implements AutoCloseable {
         long free = space.freeBytes();
         ample = free > AMPLE_BYTES && !paused;
         long floor = space.margins().compactionFloorBytes();
-        boolean waitsForSpace =
-                manual == null
-                        && free < PLENTY_BYTES
-                        && free < space.margins().workingBytes() + bytesToKeep();
-        Duration fill = waitsForSpace ? FLUSH_FILL : FILL;
-        rate.setBytesPerSecond(Math.clamp(free, floor, AMPLE_BYTES) * 1000 / fill.toMillis());
+        long fillableBytes = Math.clamp(free, floor, AMPLE_BYTES);
+        rate.setBytesPerSecond(fillableBytes * 1000 / FILL.toMillis());
         if (manual != null) {
             if (free < floor) {
                 manual.setCanceled(true);
             }
-        } else if (waitsForSpace) {
+        } else if (free < PLENTY_BYTES && free < space.margins().workingBytes() + bytesToKeep()) {
             if (pause()) {
                 LOG.info("compactions of {} wait for more free space", directory);
             }
         } else if (free > 2 * freeAtPauseBytes || nowNanos - pausedNanos > RETRY.toNanos()) {
             resume();
+        }
+        if (paused && manual == null) {
+            rate.setBytesPerSecond(fillableBytes * 1000 / FLUSH_FILL.toMillis());
         }
         return true;
     }

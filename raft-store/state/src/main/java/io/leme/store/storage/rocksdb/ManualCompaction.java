@@ -61,8 +61,16 @@ final class ManualCompaction implements AutoCloseable {
             return;
         }
         guard.resume();
-        for (ColumnFamilyHandle family : families.all()) {
-            database.compactRange(family, null, null, options);
+        try {
+            for (ColumnFamilyHandle family : families.all()) {
+                database.compactRange(family, null, null, options);
+            }
+        } catch (RocksDBException e) {
+            if (cancelled || !RocksBackend.isIncomplete(e)) {
+                throw e;
+            }
+            // The guard has aborted it, because the disk filled up meanwhile.
+            runWithLittleSpace();
         }
     }
 
