@@ -81,7 +81,8 @@ class PacedWriterTest {
         assertThat(countedBytes()).isZero();
     }
 
-    /// Returns the unread bytes in `memory`, which adds them to the limit that it asks about.
+    /// Returns the unread bytes that `memory` counts. It has no getter for them, but `isFull`
+    /// passes the limit plus these bytes to [#exceeds].
     private long countedBytes() {
         var _ = memory.isFull();
         return allowedBytes - LIMIT_BYTES;

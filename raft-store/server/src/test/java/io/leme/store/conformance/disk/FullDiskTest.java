@@ -43,8 +43,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -209,7 +209,8 @@ class FullDiskTest {
         try (SmallDisk disk = SmallDisk.mount(128)) {
             Path directory = disk.root().resolve("state");
             Path other = disk.root().resolve("other");
-            // The twelfth file makes a compaction due. Its rows are small, so it may begin.
+            // RocksDB compacts at twelve files. The last one is written to a nearly full disk, so
+            // that the compaction waits for the next start.
             try (RocksBackend state = RocksBackend.open(directory)) {
                 writeOverlappingFiles(state, 11, 3000, 1 << 10);
                 leave(other, 7 << 20);
@@ -218,14 +219,18 @@ class FullDiskTest {
             Files.delete(other);
             leave(other, 12 << 20);
 
-            var checks = new Semaphore(0);
-            Runnable countedDelay =
+            var freeAtChecks = new CopyOnWriteArrayList<Long>();
+            Runnable measuredDelay =
                     () -> {
                         delay();
-                        checks.release();
+                        freeAtChecks.add(FreeSpace.of(directory).freeBytes());
                     };
-            try (RocksBackend state = open(directory, countedDelay)) {
-                assertThat(checks.tryAcquire(4, 1, TimeUnit.MINUTES)).isTrue();
+            try (RocksBackend state = open(directory, measuredDelay)) {
+                Eventually.eventually(
+                        "the output of a compaction",
+                        () -> freeAtChecks.stream().anyMatch(free -> free < 11 << 20));
+                int checks = freeAtChecks.size();
+                Eventually.eventually("two more checks", () -> freeAtChecks.size() >= checks + 2);
                 assertThatCode(() -> writeOverlappingFiles(state, 1, 1)).doesNotThrowAnyException();
             }
         }

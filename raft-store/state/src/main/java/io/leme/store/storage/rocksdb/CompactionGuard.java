@@ -130,11 +130,9 @@ final class CompactionGuard implements AutoCloseable {
         FreeSpace space = FreeSpace.of(directory);
         long free = space.freeBytes();
         ample = free > AMPLE_BYTES && !paused;
-        long floor = space.margins().compactionFloorBytes();
-        long fillableBytes = Math.clamp(free, floor, AMPLE_BYTES);
-        rate.setBytesPerSecond(fillableBytes * 1000 / FILL.toMillis());
+        limitRate(space, FILL);
         if (manual != null) {
-            if (free < floor) {
+            if (free < space.margins().compactionFloorBytes()) {
                 manual.setCanceled(true);
             }
         } else if (free < PLENTY_BYTES && free < space.margins().workingBytes() + bytesToKeep()) {
@@ -145,9 +143,15 @@ final class CompactionGuard implements AutoCloseable {
             resume();
         }
         if (paused && manual == null) {
-            rate.setBytesPerSecond(fillableBytes * 1000 / FLUSH_FILL.toMillis());
+            limitRate(space, FLUSH_FILL);
         }
         return true;
+    }
+
+    private void limitRate(FreeSpace space, Duration fill) {
+        long floor = space.margins().compactionFloorBytes();
+        long fillableBytes = Math.clamp(space.freeBytes(), floor, AMPLE_BYTES);
+        rate.setBytesPerSecond(fillableBytes * 1000 / fill.toMillis());
     }
 
     /// The next flush, and what compactions of all tables write after they were aborted.
@@ -183,6 +187,7 @@ final class CompactionGuard implements AutoCloseable {
 
     synchronized void resume() {
         if (paused) {
+            limitRate(FreeSpace.of(directory), FILL);
             setAutomatic(true);
             database.resumeAllCompactions();
             paused = false;

@@ -69,7 +69,7 @@ final class ManualCompaction implements AutoCloseable {
             if (cancelled || !RocksBackend.isIncomplete(e)) {
                 throw e;
             }
-            // The guard has aborted it, because the disk filled up meanwhile.
+            // The disk filled up during the compaction, and the guard aborted it.
             runWithLittleSpace();
         }
     }

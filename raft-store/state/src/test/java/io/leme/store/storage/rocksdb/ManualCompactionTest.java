@@ -10,10 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
@@ -25,14 +29,74 @@ final class ManualCompactionTest {
 
     @TempDir private Path directory;
 
-    @Test
-    void anAbortedReclaimIsNoFailureAndTheNextOneFreesTheSpace() throws Exception {
+    private record Opened(
+            RocksOptions options,
+            RocksDB database,
+            ColumnFamilies families,
+            ManualCompaction compaction) {}
+
+    @BeforeEach
+    void needFreeSpace() {
         assumeThat(FreeSpace.of(directory).freeBytes())
                 .as("free disk space")
                 .isGreaterThan(5L << 30);
+    }
+
+    @Test
+    void anAbortedReclaimIsNoFailureAndTheNextOneFreesTheSpace() throws Throwable {
+        open(
+                true,
+                Ticker.SYSTEM,
+                opened -> {
+                    RocksDB database = opened.database();
+                    ColumnFamilyHandle values = opened.families().of(Table.VALUES);
+                    database.abortAllCompactions();
+                    flushAndDeleteValues(database, opened.families());
+
+                    opened.compaction().reclaim(Table.VALUES, BYTES);
+                    assertThat(database.getLongProperty(values, SIZE)).isGreaterThan(BYTES / 2);
+
+                    database.resumeAllCompactions();
+                    opened.compaction().reclaim(Table.VALUES, BYTES);
+                    assertThat(database.getLongProperty(values, SIZE)).isLessThan(VALUE_BYTES);
+                });
+    }
+
+    @Test
+    void aDefragmentationThatResumesCompactionsLimitsTheRateBeforeTheNextCheck() throws Throwable {
+        Thread test = Thread.currentThread();
+        var checks = new Semaphore(0);
+        Ticker holdingChecks =
+                () -> {
+                    if (!test.equals(Thread.currentThread())) {
+                        checks.acquireUninterruptibly();
+                    }
+                    return 0;
+                };
+        try {
+            open(
+                    false,
+                    holdingChecks,
+                    opened -> {
+                        RateLimiter rate = opened.options().writeRate();
+                        long unlimited = rate.getBytesPerSecond();
+
+                        opened.compaction().run();
+
+                        assertThat(rate.getBytesPerSecond())
+                                .isLessThan(unlimited)
+                                .isLessThan(FreeSpace.of(directory).freeBytes() / 2);
+                    });
+        } finally {
+            checks.release();
+        }
+    }
+
+    private void open(boolean compactsAtOpen, Ticker ticker, ThrowingConsumer<Opened> test)
+            throws Throwable {
         List<Table> tables = List.of(Table.values());
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        try (var options = new RocksOptions(RocksSettings.DEFAULT, true);
+        try (var options = new RocksOptions(RocksSettings.DEFAULT, compactsAtOpen);
                 var database =
                         RocksDB.open(
                                 options.database(),
@@ -47,18 +111,9 @@ final class ManualCompactionTest {
                                 options,
                                 new RocksFailures(),
                                 directory,
-                                Ticker.SYSTEM);
+                                ticker);
                 var compaction = new ManualCompaction(database, families, directory, guard)) {
-            ColumnFamilyHandle values = families.of(Table.VALUES);
-            database.abortAllCompactions();
-            flushAndDeleteValues(database, families);
-
-            compaction.reclaim(Table.VALUES, BYTES);
-            assertThat(database.getLongProperty(values, SIZE)).isGreaterThan(BYTES / 2);
-
-            database.resumeAllCompactions();
-            compaction.reclaim(Table.VALUES, BYTES);
-            assertThat(database.getLongProperty(values, SIZE)).isLessThan(VALUE_BYTES);
+            test.accept(new Opened(options, database, families, compaction));
         }
     }
 
