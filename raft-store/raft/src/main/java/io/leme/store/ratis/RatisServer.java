@@ -42,6 +42,7 @@ import org.apache.ratis.server.impl.CommitIndex;
 import org.apache.ratis.server.impl.ConfigurationWrites;
 import org.apache.ratis.server.impl.ElectionTimers;
 import org.apache.ratis.server.impl.FlushListener;
+import org.apache.ratis.server.impl.IdlePurge;
 import org.apache.ratis.server.impl.InlineReplyExecutor;
 import org.apache.ratis.server.impl.LearnerTimeout;
 import org.apache.ratis.server.impl.LogWorkerShutdown;
@@ -202,7 +203,7 @@ final class RatisServer implements AutoCloseable {
                         1,
                         PURGE_TIMEOUT.toMillis(),
                         1);
-        var _ = server.snapshotManagementAsync(request);
+        IdlePurge.request(division, request);
     }
 
     /// From now on the log may stop by itself; completes when it has.

@@ -16,18 +16,22 @@ public final class InstallSnapshotIndex {
 
     /// Called while the snapshot is fetched: every leader's log begins at or after this index.
     public static void acceptAnyLeader(RaftServer.Division division) {
-        set(division, RaftLog.LEAST_VALID_LOG_INDEX);
+        index(division).set(RaftLog.LEAST_VALID_LOG_INDEX);
     }
 
     /// Called when the fetch has failed: Ratis resets only the index that it has set itself.
     ///
     /// @param firstInLog first entry of the log of the leader that asked for the installation
     public static void restore(RaftServer.Division division, long firstInLog) {
-        set(division, firstInLog);
+        index(division).set(firstInLog);
     }
 
-    private static void set(RaftServer.Division division, long index) {
+    static boolean isInstalling(RaftServer.Division division) {
+        return index(division).get() != RaftLog.INVALID_LOG_INDEX;
+    }
+
+    private static AtomicLong index(RaftServer.Division division) {
         Object installation = RatisInternals.SNAPSHOT_INSTALLATION.get(division);
-        ((AtomicLong) RatisInternals.INSTALLING_INDEX.get(installation)).set(index);
+        return (AtomicLong) RatisInternals.INSTALLING_INDEX.get(installation);
     }
 }
