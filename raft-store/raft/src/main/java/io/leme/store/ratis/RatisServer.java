@@ -30,10 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.impl.CacheEviction;
@@ -54,8 +52,6 @@ import org.apache.ratis.util.LifeCycle;
 
 /// Ratis' server with its one group: built, patched, started, checked and closed.
 final class RatisServer implements AutoCloseable {
-    private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
-
     private final RaftServer server;
     private final RaftServer.Division division;
     private final Supervisor supervisor;
@@ -195,15 +191,7 @@ final class RatisServer implements AutoCloseable {
     /// Deletes the entries from the log that the state machine no longer needs. Ratis does so after
     /// a snapshot, which here only asks for the durable position.
     void purge() {
-        SnapshotManagementRequest request =
-                SnapshotManagementRequest.newCreate(
-                        ClientId.randomId(),
-                        division.getId(),
-                        division.getMemberId().getGroupId(),
-                        1,
-                        PURGE_TIMEOUT.toMillis(),
-                        1);
-        IdlePurge.request(division, request);
+        IdlePurge.request(division);
     }
 
     /// From now on the log may stop by itself; completes when it has.

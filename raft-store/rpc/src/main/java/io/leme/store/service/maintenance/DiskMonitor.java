@@ -107,9 +107,9 @@ public final class DiskMonitor {
                         || (!room.hasMargin() && (full || refused || quota.isRaised()));
         if (fullNow && !full) {
             LOG.warn(
-                    "{}: this member refuses writes that need space. Delete keys, compact and"
-                            + " defragment, or enlarge the disk; then disarm the alarm NOSPACE if"
-                            + " it is raised",
+                    "{}, beside room for the writes in flight: this member refuses writes that need"
+                            + " space. Delete keys, compact and defragment, or enlarge the disk;"
+                            + " then disarm the alarm NOSPACE if it is raised",
                     room);
         } else if (full && !fullNow) {
             LOG.info("space is available again: {}", room);
