@@ -49,7 +49,7 @@ class IdlePurgeTest {
         }
     }
 
-    /// Returns the lines of the state.
+    /// Writes and flushes, then has the log purged without a further write. Returns the state.
     private static List<String> writeThenPurge(Cluster.Node node) {
         RaftServer.Division division = node.division();
         for (int i = 0; i < 30; i++) {
