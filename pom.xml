@@ -94,6 +94,9 @@
     <tink.version>1.24.0</tink.version>
     <zstd.version>1.5.7-28</zstd.version>
 
+    <!-- The compiler of the profile `quick`. -->
+    <ecj.version>3.47.0</ecj.version>
+
     <!-- What tests. -->
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <archunit.version>1.5.1</archunit.version>
@@ -1090,10 +1093,11 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Builds without the static checks, as `leme` does. -->
+    <!-- Builds as `leme` does: without the static checks, and with Eclipse's compiler, which takes less than half of javac's time. -->
     <profile>
       <id>quick</id>
       <properties>
+        <maven.compiler.compilerId>eclipse</maven.compiler.compilerId>
         <leme.errorprone>-parameters</leme.errorprone>
         <leme.errorprone.tests>-parameters</leme.errorprone.tests>
         <leme.warnings-fail>false</leme.warnings-fail>
@@ -1105,17 +1109,37 @@
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
+              <dependencies>
+                <!-- Its version must be that of the plugin's plexus-compiler-api. -->
+                <dependency>
+                  <groupId>org.codehaus.plexus</groupId>
+                  <artifactId>plexus-compiler-eclipse</artifactId>
+                  <version>2.17.0</version>
+                </dependency>
+                <dependency>
+                  <groupId>org.eclipse.jdt</groupId>
+                  <artifactId>ecj</artifactId>
+                  <version>${ecj.version}</version>
+                </dependency>
+              </dependencies>
               <configuration>
-                <compilerArgs combine.self="override">
-                  <arg>-h</arg>
-                  <arg>-XDuseUnsharedTable=false</arg>
-                  <arg>-Xlint:none</arg>
-                </compilerArgs>
+                <showWarnings>false</showWarnings>
+                <compilerArgs combine.self="override"/>
                 <annotationProcessorPaths combine.self="override"/>
               </configuration>
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <!-- After `quick`: javac compiles what ships. It has its own folder, because a server may be running from the other jars. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <maven.compiler.compilerId>javac</maven.compiler.compilerId>
+      </properties>
+      <build>
+        <directory>${project.basedir}/target/javac</directory>
       </build>
     </profile>
   </profiles>

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds small applications with leme-client, and runs them against `leme up`. Needs `leme build` first.
+# Builds small applications with leme-client, and runs them against `leme up`. Needs `leme dist` first.
 #
 # usage: check.sh [TOOL:FRAMEWORK:VERSION]...
 #   TOOL is maven or gradle; FRAMEWORK is spring, quarkus or fabric8. The default is all that the manual names.
@@ -8,7 +8,7 @@ set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 home=$(cd "$here/../../../.." && pwd)
 version=$(sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$home/pom.xml")
-library=$home/client/shaded/target/leme-client-$version.jar
+library=$home/client/shaded/target/javac/leme-client-$version.jar
 bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 (($# > 0)) || set -- {maven,gradle}:{spring:3.5.16,spring:4.2.0,quarkus:3.33.2,fabric8:7.3.1,fabric8:8.0.0}
 
@@ -20,7 +20,7 @@ die() {
 # A library that the client has gained, and that is not relocated, would show here.
 check_jar() {
   local foreign
-  [[ -s $library ]] || die "$library is missing; run: ./leme build"
+  [[ -s $library ]] || die "$library is missing; run: ./leme dist"
   foreign=$("${bin}jar" tf "$library" \
     | sed -E '\:/$|^io/leme/client/|^META-INF/(maven/|services/io\.leme\.|LICENSE-|NOTICE-|[A-Z.]+$):d')
   [[ -z $foreign ]] || die "these files are not relocated:" "$foreign"
@@ -31,7 +31,7 @@ install_client() {
   local folder=$work/repository/io/leme/leme-client/$version
   mkdir -p "$folder"
   cp "$library" "$folder"
-  cp "$home/client/shaded/target/.flattened-pom.xml" "$folder/leme-client-$version.pom"
+  cp "$home/client/shaded/target/javac/.flattened-pom.xml" "$folder/leme-client-$version.pom"
 }
 
 start_leme() {

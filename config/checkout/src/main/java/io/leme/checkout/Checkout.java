@@ -25,9 +25,17 @@ final class Checkout {
 
     final List<String> modules;
 
+    /// Whether the build output is that of Maven's profile `release`, which javac compiles.
+    final boolean forRelease;
+
     Checkout(Path root) throws IOException {
+        this(root, false);
+    }
+
+    Checkout(Path root, boolean forRelease) throws IOException {
         Element pom = XmlFiles.root(root.resolve("pom.xml"));
         this.root = root;
+        this.forRelease = forRelease;
         this.version = elements(pom, "revision").getFirst();
         this.releaseTime = elements(pom, "project.build.outputTimestamp").getFirst();
         this.modules = elements(pom, "module");
@@ -61,9 +69,19 @@ final class Checkout {
         };
     }
 
+    /// Maven's option for the profiles that build into [#target].
+    String profiles() {
+        return forRelease ? "-Pquick,release" : "-Pquick";
+    }
+
+    /// The build output of a module.
+    Path target(String module) {
+        return path(module + (forRelease ? "/target/javac" : "/target"));
+    }
+
     /// A file in the build output of a program.
     Path output(String program, String name) {
-        return path(moduleOf(program) + "/target/" + name);
+        return target(moduleOf(program)).resolve(name);
     }
 
     /// The class path with which the script starts a program.

@@ -71,14 +71,15 @@ public final class CheckoutMain {
             CacheTraining.inCheckout(checkout, cache);
         } else {
             CommandLine line = CommandLine.parse(CheckoutCommands.ROOT, words).check();
+            var release = new ReleaseCommands(new Checkout(checkout.root, true), line);
             switch (line.command().name()) {
                 case "test" -> {
                     return new TestCommand(checkout, line).run();
                 }
                 case "check" -> new CheckCommand(checkout).run(line.operands());
-                case "dist" -> new ReleaseCommands(checkout, line).dist();
-                case "install" -> new ReleaseCommands(checkout, line).install();
-                case "image" -> new ReleaseCommands(checkout, line).image();
+                case "dist" -> release.dist();
+                case "install" -> release.install();
+                case "image" -> release.image();
                 default -> throw new UsageException("unexpected arguments: " + words);
             }
         }

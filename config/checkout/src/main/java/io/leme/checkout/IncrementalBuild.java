@@ -35,7 +35,7 @@ record IncrementalBuild(Checkout checkout) {
                     case "raft-store" -> "the store";
                     case "api-gateway" -> "the store and the gateway";
                     case "bench" -> "the servers and the benchmarks";
-                    default -> "the programs and the libraries";
+                    default -> checkout.forRelease ? "a release" : "the programs and the libraries";
                 };
         try (var _ = checkout.lock("leme-build.lock")) {
             // Another process may have built it while this one waited.
@@ -111,7 +111,7 @@ record IncrementalBuild(Checkout checkout) {
         var stamps = new ArrayList<Path>();
         programs(name).forEach(program -> stamps.add(checkout.output(program, STAMP)));
         if (name.equals("all")) {
-            stamps.add(checkout.path("target/" + STAMP));
+            stamps.add(checkout.target(".").resolve(STAMP));
         }
         return stamps;
     }
@@ -136,7 +136,7 @@ record IncrementalBuild(Checkout checkout) {
         say("building " + subject + "; Maven downloads missing libraries");
         Path begun = Files.writeString(checkout.path("target/leme-build.begun"), subject);
         var arguments = new ArrayList<>(options);
-        Collections.addAll(arguments, "-Pquick", "--threads", "3", "package");
+        Collections.addAll(arguments, checkout.profiles(), "--threads", "3", "package");
         // A module waits for the downloads of the others, by default for only 30 seconds.
         arguments.add("-Daether.syncContext.named.time=1800");
         var maven = new MavenRun(checkout, "building", "build", arguments);

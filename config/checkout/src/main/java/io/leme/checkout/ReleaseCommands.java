@@ -40,7 +40,7 @@ record ReleaseCommands(Checkout checkout, CommandLine line) {
                         case "shaded" -> "leme-client";
                         default -> "leme-" + module;
                     };
-            Path target = checkout.path("client/" + module + "/target");
+            Path target = checkout.target("client/" + module);
             String text = Files.readString(target.resolve(".flattened-pom.xml"));
             Path pom = work.resolve(artifact + ".pom");
             Files.writeString(pom, text.replace(">" + checkout.version + "<", ">" + version + "<"));
@@ -128,7 +128,7 @@ record ReleaseCommands(Checkout checkout, CommandLine line) {
         var release = new ReleaseTree(checkout, checkout.path("target/dist"), platform);
         var sources =
                 List.of(
-                        "target/leme-built",
+                        "target/javac/leme-built",
                         "leme",
                         "NOTICE",
                         "config/launcher",

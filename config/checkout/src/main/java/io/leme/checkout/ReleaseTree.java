@@ -141,7 +141,8 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
                 List.of("-Dmaven.test.skip=true", "-Dleme.servers-only", "-pl", "bench", "-am");
         Path document = checkout.output("bench", "bom.xml");
         Files.deleteIfExists(document);
-        checkout.run("./mvnw", "-q", "-Pquick,bill-of-materials", servers, "validate");
+        checkout.run(
+                "./mvnw", "-q", checkout.profiles() + ",bill-of-materials", servers, "validate");
         var bill = new BillOfMaterials(document, checkout.version);
         var runtime = new Properties();
         runtime.load(Reader.of(Checkout.read(folder().resolve("runtime/release"))));

@@ -53,7 +53,8 @@ class ClusterFormatTest {
                 .hasMessageContaining("not sealed for this machine");
     }
 
-    private static void assertRoundTrip(String text, Class<? extends Record> type)
+    /// Has no wildcard, because Eclipse's compiler confuses `Record` with `MethodSource` in one.
+    private static <T extends Record> void assertRoundTrip(String text, Class<T> type)
             throws IOException {
         assertThat(RecordJson.write(RecordJson.read(text, type, "")))
                 .isEqualToIgnoringWhitespace(text);

@@ -7,6 +7,7 @@ import io.leme.fixtures.SourceTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,13 +123,31 @@ class LauncherTest {
     void librariesAreInstalledUnderTheVersionThatAProjectAsksFor() throws Exception {
         String version = run(tree, List.of(), "./leme", "version").strip().split(" ")[1];
         for (String module : List.of("wire", "java", "shaded", "test", "bom")) {
-            Path target = Files.createDirectories(tree.resolve("client/" + module + "/target"));
+            Path target = tree.resolve("client/" + module + "/target/javac");
+            Files.createDirectories(target);
             Files.writeString(target.resolve(".flattened-pom.xml"), "<v>" + version + "</v>");
         }
 
         assertThat(run(tree, List.of(), "./leme", "install", "--as-version=0.0.7"))
                 .contains("installed io.leme:leme-client:0.0.7");
         assertThat(tree.resolve("target/install/leme-test.pom")).hasContent("<v>0.0.7</v>");
+    }
+
+    @Test
+    void aReleaseIsBuiltApartFromWhatTheCheckoutRuns() throws Exception {
+        Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\necho \"$@\"\n");
+
+        run(tree, List.of(), "./leme", "build");
+        assertThat(tree.resolve("target/leme-build.log")).content().contains("-Pquick ");
+        FileTime built = Files.getLastModifiedTime(tree.resolve("bench/target/leme-built"));
+
+        assertThat(run(tree, List.of(), "./leme", "install")).contains("building a release");
+        assertThat(tree.resolve("target/leme-build.log")).content().contains("-Pquick,release ");
+        assertThat(tree.resolve("bench/target/javac/leme-built"))
+                .content()
+                .startsWith(tree.toRealPath() + "/bench/target/javac/leme-bench-");
+        assertThat(Files.getLastModifiedTime(tree.resolve("bench/target/leme-built")))
+                .isEqualTo(built);
     }
 
     @Test
