@@ -1140,6 +1140,20 @@
       </properties>
       <build>
         <directory>${project.basedir}/target/javac</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- Keeps javac's default table of names, as the build without profiles does. -->
+                <compilerArgs combine.self="override">
+                  <arg>-h</arg>
+                  <arg>-XDuseUnsharedTable=false</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
       </build>
     </profile>
   </profiles>
