@@ -25,20 +25,24 @@ final class Checkout {
 
     final List<String> modules;
 
-    /// Whether the build output is that of Maven's profile `release`, which javac compiles.
+    /// Whether builds use Maven's profile `release`, which compiles with javac into its own folder.
     final boolean forRelease;
 
     Checkout(Path root) throws IOException {
         this(root, false);
     }
 
-    Checkout(Path root, boolean forRelease) throws IOException {
+    private Checkout(Path root, boolean forRelease) throws IOException {
         Element pom = XmlFiles.root(root.resolve("pom.xml"));
         this.root = root;
         this.forRelease = forRelease;
         this.version = elements(pom, "revision").getFirst();
         this.releaseTime = elements(pom, "project.build.outputTimestamp").getFirst();
         this.modules = elements(pom, "module");
+    }
+
+    static Checkout forRelease(Path root) throws IOException {
+        return new Checkout(root, true);
     }
 
     private static List<String> elements(Element pom, String name) {

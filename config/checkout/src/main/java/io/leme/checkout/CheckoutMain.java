@@ -58,7 +58,7 @@ public final class CheckoutMain {
     private static int run(List<String> words) throws IOException, InterruptedException {
         String program = System.getProperty("leme.build");
         String cache = System.getProperty("leme.train");
-        var checkout = new Checkout(Path.of(System.getProperty("leme.checkout")));
+        Path root = Path.of(System.getProperty("leme.checkout"));
         OptionalInt answer =
                 HelpMain.pluginOr(CheckoutCommands.TREE).answer(words, System.out, System.err);
         if (answer.isPresent()) {
@@ -66,20 +66,19 @@ public final class CheckoutMain {
             return isStep && answer.getAsInt() == 0 ? HELP_PRINTED : answer.getAsInt();
         }
         if (program != null) {
-            new IncrementalBuild(checkout).program(program);
+            new IncrementalBuild(new Checkout(root)).program(program);
         } else if (cache != null) {
-            CacheTraining.inCheckout(checkout, cache);
+            CacheTraining.inCheckout(new Checkout(root), cache);
         } else {
             CommandLine line = CommandLine.parse(CheckoutCommands.ROOT, words).check();
-            var release = new ReleaseCommands(new Checkout(checkout.root, true), line);
             switch (line.command().name()) {
                 case "test" -> {
-                    return new TestCommand(checkout, line).run();
+                    return new TestCommand(new Checkout(root), line).run();
                 }
-                case "check" -> new CheckCommand(checkout).run(line.operands());
-                case "dist" -> release.dist();
-                case "install" -> release.install();
-                case "image" -> release.image();
+                case "check" -> new CheckCommand(new Checkout(root)).run(line.operands());
+                case "dist" -> new ReleaseCommands(Checkout.forRelease(root), line).dist();
+                case "install" -> new ReleaseCommands(Checkout.forRelease(root), line).install();
+                case "image" -> new ReleaseCommands(Checkout.forRelease(root), line).image();
                 default -> throw new UsageException("unexpected arguments: " + words);
             }
         }

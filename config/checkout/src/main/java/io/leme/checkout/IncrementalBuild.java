@@ -67,6 +67,11 @@ record IncrementalBuild(Checkout checkout) {
         }
     }
 
+    /// The stamp of the last build of all programs and libraries.
+    Path fullBuildStamp() {
+        return checkout.target(".").resolve(STAMP);
+    }
+
     private boolean isBuilt(String name) throws IOException {
         for (String program : programs(name)) {
             List<Path> jars = Checkout.entries(checkout.output(program, STAMP));
@@ -111,7 +116,7 @@ record IncrementalBuild(Checkout checkout) {
         var stamps = new ArrayList<Path>();
         programs(name).forEach(program -> stamps.add(checkout.output(program, STAMP)));
         if (name.equals("all")) {
-            stamps.add(checkout.target(".").resolve(STAMP));
+            stamps.add(fullBuildStamp());
         }
         return stamps;
     }

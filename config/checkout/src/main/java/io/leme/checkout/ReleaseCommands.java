@@ -124,11 +124,12 @@ record ReleaseCommands(Checkout checkout, CommandLine line) {
         if (given.isPresent()) {
             return given.get();
         }
-        new IncrementalBuild(checkout).program("all");
+        var build = new IncrementalBuild(checkout);
+        build.program("all");
         var release = new ReleaseTree(checkout, checkout.path("target/dist"), platform);
         var sources =
                 List.of(
-                        "target/javac/leme-built",
+                        build.fullBuildStamp().toString(),
                         "leme",
                         "NOTICE",
                         "config/launcher",
