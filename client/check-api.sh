@@ -7,9 +7,13 @@ old=$(cd "${1:?usage: check-api.sh OLD_TREE}" && pwd)
 cd "$(dirname "$0")/.."
 old_version=$("$old/leme" version) new_version=$(./leme version)
 
-for jar in shaded/target/leme-client test/target/leme-test; do
-  shipped=$PWD/client/${jar/target/target/javac}-${new_version#leme }.jar
-  ./mvnw -q -f config/api-check/pom.xml japicmp:cmp "-Dapi.work=$PWD/target/api-check/${jar##*/}" \
-    "-Dapi.old=$old/client/$jar-${old_version#leme }.jar" "-Dapi.new=$shipped"
-  echo "${jar##*/} is compatible with that of $old_version"
-done
+# compare MODULE ARTIFACT
+compare() {
+  ./mvnw -q -f config/api-check/pom.xml japicmp:cmp "-Dapi.work=$PWD/target/api-check/$2" \
+    "-Dapi.old=$old/$1/target/$2-${old_version#leme }.jar" \
+    "-Dapi.new=$PWD/$1/target/javac/$2-${new_version#leme }.jar"
+  echo "$2 is compatible with that of $old_version"
+}
+
+compare client/shaded leme-client
+compare client/test leme-test
