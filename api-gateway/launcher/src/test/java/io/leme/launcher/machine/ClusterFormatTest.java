@@ -53,7 +53,7 @@ class ClusterFormatTest {
                 .hasMessageContaining("not sealed for this machine");
     }
 
-    /// Has no wildcard, because Eclipse's compiler confuses `Record` with `MethodSource` in one.
+    /// Has a type parameter, because Eclipse's compiler misreads `Class<? extends Record>` here.
     private static <T extends Record> void assertRoundTrip(String text, Class<T> type)
             throws IOException {
         assertThat(RecordJson.write(RecordJson.read(text, type, "")))

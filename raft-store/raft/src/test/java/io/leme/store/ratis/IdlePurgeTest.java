@@ -49,7 +49,8 @@ class IdlePurgeTest {
         }
     }
 
-    /// Writes and flushes, then has the log purged without a further write. Returns the state.
+    /// Writes entries, flushes the state, and purges the log without a further write. Returns the
+    /// lines of the state.
     private static List<String> writeThenPurge(Cluster.Node node) {
         RaftServer.Division division = node.division();
         for (int i = 0; i < 30; i++) {
