@@ -140,6 +140,12 @@ record IncrementalBuild(Checkout checkout) {
             throws IOException, InterruptedException {
         say("building " + subject + "; Maven downloads missing libraries");
         Path begun = Files.writeString(checkout.path("target/leme-build.begun"), subject);
+        if (checkout.forRelease) {
+            // Maven keeps its copy of a deleted resource, which would then ship.
+            for (String module : checkout.modules) {
+                Checkout.delete(checkout.target(module));
+            }
+        }
         var arguments = new ArrayList<>(options);
         Collections.addAll(arguments, checkout.profiles(), "--threads", "3", "package");
         // A module waits for the downloads of the others, by default for only 30 seconds.

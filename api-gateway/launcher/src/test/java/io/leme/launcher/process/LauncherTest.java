@@ -122,11 +122,15 @@ class LauncherTest {
     @Test
     void librariesAreInstalledUnderTheVersionThatAProjectAsksFor() throws Exception {
         String version = run(tree, List.of(), "./leme", "version").strip().split(" ")[1];
-        for (String module : List.of("wire", "java", "shaded", "test", "bom")) {
-            Path target = tree.resolve("client/" + module + "/target/javac");
-            Files.createDirectories(target);
-            Files.writeString(target.resolve(".flattened-pom.xml"), "<v>" + version + "</v>");
-        }
+        String build =
+                """
+                #!/bin/sh
+                for module in wire java shaded test bom; do
+                  mkdir -p client/$module/target/javac
+                  echo '<v>VERSION</v>' >client/$module/target/javac/.flattened-pom.xml
+                done
+                """;
+        Files.writeString(tree.resolve("mvnw"), build.replace("VERSION", version));
 
         assertThat(run(tree, List.of(), "./leme", "install", "--as-version=0.0.7"))
                 .contains("installed io.leme:leme-client:0.0.7");
@@ -148,6 +152,16 @@ class LauncherTest {
                 .startsWith(tree.toRealPath() + "/bench/target/javac/leme-bench-");
         assertThat(Files.getLastModifiedTime(tree.resolve("bench/target/leme-built")))
                 .isEqualTo(built);
+    }
+
+    @Test
+    void aReleaseKeepsNoOutputOfAnEarlierBuild() throws Exception {
+        Path classes = Files.createDirectories(tree.resolve("bench/target/javac/classes"));
+        Path deletedResource = Files.createFile(classes.resolve("deleted.txt"));
+
+        assertThat(run(tree, List.of(), "./leme", "install")).contains("building a release");
+
+        assertThat(deletedResource).doesNotExist();
     }
 
     @Test
