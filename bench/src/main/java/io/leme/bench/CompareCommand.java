@@ -82,11 +82,12 @@ record CompareCommand(CommandLine line) implements BenchCommand {
     private ServerProgram program(String name, @Nullable String etcd) {
         return switch (name) {
             case "leme" -> ServerProgram.leme(javaOptions());
+            case "gateway" -> ServerProgram.gateway(javaOptions());
             case "ceiling" -> ServerProgram.ceiling(javaOptions());
             default -> {
                 if (etcd == null) {
                     throw new UsageException(
-                            "a contender is leme, etcd, ceiling or a name from --etcd, not "
+                            "a contender is leme, gateway, etcd, ceiling or a name from --etcd, not "
                                     + name);
                 }
                 yield ServerProgram.etcd(name, etcd);

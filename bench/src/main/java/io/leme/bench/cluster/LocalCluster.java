@@ -13,9 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /// Cluster of one to five processes of one server program, on loopback, with all data below one
-/// directory.
+/// directory. If the program has a gateway, that is one more process, and the [#target].
 ///
 /// Any thread may read its state. Only one at a time may start, restart and close members.
 public final class LocalCluster implements ProcessGroup, AutoCloseable {
@@ -28,6 +29,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     private final List<LinkProxy> proxies = new ArrayList<>();
     private final Link link = new Link();
     private final List<ServerProcess> members = new CopyOnWriteArrayList<>();
+    private volatile Optional<KeysGateway> gateway = Optional.empty();
     private Duration readyAfter = Duration.ZERO;
     private double cpuSecondsUntilReady;
 
@@ -85,6 +87,11 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         for (int number = 0; number < size(); number++) {
             awaitReady(number);
         }
+        if (program.kind() == ServerProgram.Kind.GATEWAY && gateway.isEmpty()) {
+            Path home = directory.resolve("gateway");
+            gateway =
+                    Optional.of(KeysGateway.start(home, memberTarget(), program.gatewayOptions()));
+        }
         readyAfter = Duration.ofNanos(System.nanoTime() - start);
         cpuSecondsUntilReady = cpuSeconds();
     }
@@ -127,12 +134,13 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         URI url = addresses.get(number).clientUrl();
         member.awaitReady(program.name(), Polling.FAST, () -> ServerPorts.acceptsConnections(url));
         // Connects only now, because gRPC retries a refused connection after a second.
-        try (var connections = Connections.open(new Target(List.of(url), target().tls()), 1)) {
+        try (var connections =
+                Connections.open(new Target(List.of(url), memberTarget().tls()), 1)) {
             member.awaitReady(program.name(), Polling.FAST, () -> answersRead(connections));
         }
     }
 
-    private static boolean answersRead(Connections member) {
+    static boolean answersRead(Connections member) {
         try {
             return member.revision(READ_TIMEOUT) >= 0;
         } catch (StatusRuntimeException _) {
@@ -156,7 +164,16 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         return members.size();
     }
 
+    public boolean hasGateway() {
+        return gateway.isPresent();
+    }
+
+    /// Where clients connect.
     public Target target() {
+        return gateway.map(KeysGateway::target).orElseGet(this::memberTarget);
+    }
+
+    private Target memberTarget() {
         List<URI> urls = addresses.stream().map(MemberAddress::clientUrl).toList();
         return new Target(urls, certificates.map(ClusterCertificates::ofClients));
     }
@@ -177,11 +194,15 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
 
     @Override
     public List<Long> processIds() {
-        return members.stream().map(ServerProcess::pid).toList();
+        return Stream.concat(
+                        members.stream(), gateway.map(each -> each.server().process()).stream())
+                .map(ServerProcess::pid)
+                .toList();
     }
 
     @Override
     public void close() {
+        gateway.ifPresent(each -> each.server().close());
         members.forEach(ServerProcess::requestStop);
         members.forEach(ServerProcess::close);
         proxies.forEach(LinkProxy::close);

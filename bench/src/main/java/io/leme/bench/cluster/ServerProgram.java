@@ -11,16 +11,25 @@ import java.util.stream.Stream;
 ///
 /// @param name shown in reports
 /// @param command starts the program; etcd's flags are appended
-public record ServerProgram(String name, Kind kind, List<String> command) {
+/// @param gatewayOptions the JVM options of the gateway, if its kind has one
+public record ServerProgram(
+        String name, Kind kind, List<String> command, List<String> gatewayOptions) {
     /// Supported requests: a store supports all, the ceiling only unary KV calls, which it answers
     /// without storing anything.
     public enum Kind {
         STORE,
+        /// A store whose clients use the keys of a namespace, through one `leme gateway`.
+        GATEWAY,
         CEILING
     }
 
     public ServerProgram {
         command = List.copyOf(command);
+        gatewayOptions = List.copyOf(gatewayOptions);
+    }
+
+    public ServerProgram(String name, Kind kind, List<String> command) {
+        this(name, kind, command, List.of());
     }
 
     /// etcd, or a program that accepts its flags, by name on the PATH or by path.
@@ -38,6 +47,11 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
                 "leme",
                 Kind.STORE,
                 lemeCommand(launcherArguments, "io.leme.store.StoreMain", javaOptions));
+    }
+
+    /// Leme's store behind its gateway.
+    public static ServerProgram gateway(List<String> javaOptions) {
+        return new ServerProgram("gateway", Kind.GATEWAY, leme(javaOptions).command, javaOptions);
     }
 
     /// A KV service that does nothing, with the JVM options of the store.
@@ -99,7 +113,7 @@ public record ServerProgram(String name, Kind kind, List<String> command) {
     public ServerProgram with(String flag) {
         List<String> longer = new ArrayList<>(command);
         longer.add(flag);
-        return new ServerProgram(name, kind, longer);
+        return new ServerProgram(name, kind, longer, gatewayOptions);
     }
 
     /// The launcher of a source tree, or of a release.

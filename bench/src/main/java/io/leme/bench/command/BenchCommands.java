@@ -55,8 +55,10 @@ public final class BenchCommands {
             beside:JOB measures a quiet client beside a heavy one. JOB is nobody, queue,
             oldest, locks, names, large-puts or resumes; `beside` alone means all of them.
             Other scenarios are KIND:MEMBERS:IN_FLIGHT[:SIZE], where KIND is put, put-open,
-            txn, get, range, range-stream, count, watch, watch-in-turn, watchers, catch-up,
-            stalled-watch, keep-alive, large, failover, move-leader, start or cold.
+            rest-put, txn, get, range, range-stream, count, watch, watch-in-turn, watchers,
+            catch-up, stalled-watch, keep-alive, large, failover, move-leader, start or cold.
+            The contender `gateway` is Leme behind one gateway. It runs the puts, txn, get,
+            range, watch, watchers, stalled-watch, keep-alive, start and cold.
             $ leme bench compare --scenarios put:3:256,open:40:500:3000
             * --scenarios LIST  Scenarios to run, or `all` (default: 11 common ones).
             * --contenders LIST = leme,etcd,ceiling  Servers; the first is compared with the others.

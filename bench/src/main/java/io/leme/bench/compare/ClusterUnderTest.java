@@ -24,7 +24,7 @@ record ClusterUnderTest(
 
     /// Starts a cluster in a temporary directory below `parent`.
     ///
-    /// @param usual the network to use, except in production scenarios, which have their own
+    /// @param usual the network to use, unless the scenario has its own
     static ClusterUnderTest start(
             ServerProgram program,
             Scenario scenario,
@@ -33,7 +33,7 @@ record ClusterUnderTest(
             Consumer<String> progress)
             throws IOException, InterruptedException {
         int size = scenario.members();
-        Network network = scenario.kind().isProduction() ? Network.PROXIED : usual;
+        Network network = networkOf(scenario.kind(), usual);
         return Startup.run(closer -> {
             Path data = closer.add(DataDirectory.create(parent)).path();
             var cluster =
@@ -44,6 +44,13 @@ record ClusterUnderTest(
             var workload = closer.add(Workloads.of(scenario, cluster, connections, progress));
             return new ClusterUnderTest(program, cluster, connections, workload, closer);
         });
+    }
+
+    private static Network networkOf(ScenarioKind kind, Network usual) {
+        if (kind.isProduction()) {
+            return Network.PROXIED;
+        }
+        return kind == ScenarioKind.REST_PUT ? Network.TLS : usual;
     }
 
     /// The same cluster with the prepared workload of a scenario that shares it. Only the original

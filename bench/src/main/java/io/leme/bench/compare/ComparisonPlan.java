@@ -14,7 +14,7 @@ import java.util.Map;
 /// @param measure length of each measurement
 /// @param openRate arrivals per second of open loops; 0 for a percentage of the slowest store's
 ///   rate
-/// @param network whether stores use TLS; production scenarios always do
+/// @param network whether stores use TLS; production scenarios and REST puts always do
 /// @param directory contains the data of all servers
 public record ComparisonPlan(
         int rounds,

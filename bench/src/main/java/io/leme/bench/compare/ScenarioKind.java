@@ -29,6 +29,9 @@ public enum ScenarioKind {
     /// rate is a percentage of the rate that the slowest store reached in its warm-up.
     PUT_OPEN(ClusterLifetime.ALL_ROUNDS, "% of the slowest", 70),
 
+    /// Puts like [#PUT] over HTTP/2 and TLS, without gRPC.
+    REST_PUT(ClusterLifetime.ALL_ROUNDS),
+
     /// The transaction by which Kubernetes updates an object: compare the mod revision, put, else
     /// get.
     TXN(ClusterLifetime.ALL_ROUNDS),
@@ -145,6 +148,24 @@ public enum ScenarioKind {
     /// Whether the leader changes during the run, under puts at a fixed rate.
     boolean changesLeader() {
         return this == FAILOVER || this == MOVE_LEADER;
+    }
+
+    /// Whether it runs through a gateway. The others disturb members, compact, or fill the store.
+    boolean hasGateway() {
+        return EnumSet.of(
+                        PUT,
+                        PUT_OPEN,
+                        REST_PUT,
+                        TXN,
+                        GET,
+                        RANGE,
+                        WATCH,
+                        WATCHERS,
+                        STALLED_WATCH,
+                        KEEP_ALIVE,
+                        START,
+                        COLD)
+                .contains(this);
     }
 
     /// Whether the ceiling server supports it.

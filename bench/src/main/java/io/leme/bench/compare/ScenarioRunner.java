@@ -92,7 +92,7 @@ final class ScenarioRunner {
     private ClusterUnderTest start(ServerProgram program) throws IOException, InterruptedException {
         // The ceiling has no TLS.
         Network network =
-                program.kind() == ServerProgram.Kind.STORE ? plan.network() : Network.PLAIN;
+                program.kind() == ServerProgram.Kind.CEILING ? Network.PLAIN : plan.network();
         return ClusterUnderTest.start(
                 program, scenario, network, plan.directory(), results::report);
     }
@@ -222,7 +222,7 @@ final class ScenarioRunner {
         }
         OptionalDouble slowest =
                 warmRates.entrySet().stream()
-                        .filter(rate -> rate.getKey().kind() == ServerProgram.Kind.STORE)
+                        .filter(rate -> rate.getKey().kind() != ServerProgram.Kind.CEILING)
                         .mapToDouble(Map.Entry::getValue)
                         .min();
         double rate =

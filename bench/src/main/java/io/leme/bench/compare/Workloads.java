@@ -45,6 +45,7 @@ final class Workloads {
                     new ProductionWorkload(scenario, cluster, connections, progress);
             case BESIDE -> new NeighbourWorkload(scenario, cluster, connections);
             case PUT, PUT_OPEN -> new Requests(Loads.put(connections, keys));
+            case REST_PUT -> new RestPutWorkload(cluster, connections.size(), keys);
             case TXN ->
                     new Requests(
                             TxnLoad.of(connections, keys, (sequence, _) -> keys.value(sequence)));

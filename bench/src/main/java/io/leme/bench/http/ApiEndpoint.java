@@ -1,10 +1,12 @@
 package io.leme.bench.http;
 
+import io.leme.bench.load.Target;
 import io.leme.common.pem.PemFile;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
 import io.leme.machinery.pki.ClientTls;
+import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,6 +67,16 @@ public record ApiEndpoint(
     public static ApiEndpoint anonymous(URI url, Path authority) throws IOException {
         var trust = new ServerTrust(Optional.of(new PemFile(authority).certificates()), "");
         return new ApiEndpoint(url.getHost(), url, trust, Optional.empty(), "");
+    }
+
+    /// An endpoint with the client certificate of the files, if they have one.
+    public static ApiEndpoint of(URI url, Target.Tls files) throws IOException {
+        Optional<Identity> client =
+                files.certificate()
+                        .map(certificate ->
+                                new IdentityFiles(certificate, files.key().orElseThrow()).read());
+        return new ApiEndpoint(
+                url.getHost(), url, anonymous(url, files.trustedCa()).trust, client, "");
     }
 
     public ApiEndpoint named(String otherName) {

@@ -13,8 +13,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Connections to one API server. A request names its slot, which has one request in flight and
-/// belongs to one connection.
+/// Connections to one API server, or to the members of a cluster. A request names its slot, which
+/// has one request in flight and belongs to one connection.
 public final class HttpConnections implements AutoCloseable {
     private final EventLoopGroup loops;
     private final List<HttpConnection> connections;

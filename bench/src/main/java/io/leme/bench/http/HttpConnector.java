@@ -95,21 +95,30 @@ public final class HttpConnector {
     ///
     /// @throws IOException if one can't be made
     public HttpConnections open(int count, int slotsEach) throws IOException, InterruptedException {
+        return open(List.of(this), count, slotsEach);
+    }
+
+    /// Like [#open(int, int)], with the connections assigned to several servers in turn.
+    public static HttpConnections open(List<HttpConnector> servers, int count, int slotsEach)
+            throws IOException, InterruptedException {
+        HttpConnector server = servers.getFirst();
         EventLoopGroup loops =
                 newLoops(Math.min(count, Runtime.getRuntime().availableProcessors()));
         List<HttpConnection> opened = new ArrayList<>();
         try {
             for (int number = 0; number < count; number++) {
-                opened.add(dial(loops).get());
+                server = servers.get(number % servers.size());
+                opened.add(server.dial(loops).get());
             }
-            for (HttpConnection connection : opened) {
-                connection.handshake(protocol).get();
+            for (int number = 0; number < count; number++) {
+                server = servers.get(number % servers.size());
+                opened.get(number).handshake(server.protocol).get();
             }
             return new HttpConnections(loops, opened, slotsEach);
         } catch (ExecutionException e) {
             new HttpConnections(loops, opened, slotsEach).close();
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new IOException(endpoint.url() + ": " + cause.getMessage(), cause);
+            throw new IOException(server.endpoint.url() + ": " + cause.getMessage(), cause);
         } catch (InterruptedException | RuntimeException e) {
             new HttpConnections(loops, opened, slotsEach).close();
             throw e;

@@ -43,6 +43,16 @@ class ComparisonTest {
         assertMeasuredInTurn(List.of(ServerProgram.etcd("etcd", "etcd")));
     }
 
+    @Test
+    void restPutsReachTheJsonGatewayOfAStore() throws IOException, InterruptedException {
+        var leme = ServerProgram.leme(ShortLivedJvm.options());
+
+        Results results = compare(List.of(leme), "rest-put:1:8");
+
+        assertThat(results.problems()).isEmpty();
+        assertThat(results.samples()).hasSize(2).allMatch(s -> s.measurement().failures() == 0);
+    }
+
     private void assertMeasuredInTurn(List<ServerProgram> programs)
             throws IOException, InterruptedException {
         List<String> names = programs.stream().map(ServerProgram::name).toList();
