@@ -87,7 +87,7 @@ record CompareCommand(CommandLine line) implements BenchCommand {
             default -> {
                 if (etcd == null) {
                     throw new UsageException(
-                            "a contender is leme, gateway, etcd, ceiling or a name from --etcd, not "
+                            "a contender is leme, gateway, etcd, ceiling or one of --etcd, not "
                                     + name);
                 }
                 yield ServerProgram.etcd(name, etcd);
