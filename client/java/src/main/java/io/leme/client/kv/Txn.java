@@ -1,6 +1,7 @@
 package io.leme.client.kv;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Transaction: conditions, and the operations to run if all of them are true or if one is false,
 /// atomically in one revision.
@@ -21,6 +22,7 @@ public record Txn(List<Compare> when, List<Operation> then, List<Operation> othe
         otherwise = List.copyOf(otherwise);
     }
 
+    /// Begins a new transaction. Add conditions to an existing one with [#and].
     public static Txn when(Compare... conditions) {
         return new Txn(List.of(conditions), List.of(), List.of());
     }
@@ -30,12 +32,25 @@ public record Txn(List<Compare> when, List<Operation> then, List<Operation> othe
         return new Txn(List.of(), List.of(operations), List.of());
     }
 
-    public Txn then(Operation... operations) {
-        return new Txn(when, List.of(operations), otherwise);
+    /// Adds conditions.
+    public Txn and(Compare... conditions) {
+        return new Txn(append(when, conditions), then, otherwise);
     }
 
+    /// Adds operations that run if all conditions are true.
+    public Txn then(Operation... operations) {
+        return new Txn(when, append(then, operations), otherwise);
+    }
+
+    /// Adds operations that run if one condition is false.
     public Txn otherwise(Operation... operations) {
-        return new Txn(when, then, List.of(operations));
+        return new Txn(when, then, append(otherwise, operations));
+    }
+
+    private static <T> List<T> append(List<T> earlier, T[] added) {
+        return earlier.isEmpty()
+                ? List.of(added)
+                : Stream.concat(earlier.stream(), Stream.of(added)).toList();
     }
 
     /// Whether neither branch contains a write.
