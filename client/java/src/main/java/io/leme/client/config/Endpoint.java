@@ -3,6 +3,9 @@ package io.leme.client.config;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The client address of one member.
 ///
@@ -13,6 +16,10 @@ public record Endpoint(String host, int port, Security security) {
     private static final int DEFAULT_PORT = 2379;
     private static final int MAX_PORT = 65_535;
     private static final String IN_PROCESS_SCHEME = "in-process:";
+
+    /// [URI] finds no host in names that DNS and Go accept, such as `state_store` and `store.1a`.
+    private static final Pattern AUTHORITY =
+            Pattern.compile("(\\[.+]|\\w[\\w.-]*)(?::([0-9]{1,9})?)?");
 
     /// Whether TLS is used, with the rules of etcd's own client.
     public enum Security {
@@ -46,13 +53,14 @@ public record Endpoint(String host, int port, Security security) {
         }
         URI uri = uri(text.contains("://") ? text : "any://" + text, text);
         String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
-        String host = uri.getHost();
+        Matcher authority = AUTHORITY.matcher(Objects.toString(uri.getRawAuthority(), ""));
         boolean hasPath = uri.getPath() != null && !uri.getPath().matches("/?");
-        if (host == null || hasPath || uri.getQuery() != null || uri.getUserInfo() != null) {
+        if (!authority.matches() || hasPath || uri.getQuery() != null) {
             throw new IllegalArgumentException("not an endpoint: " + text);
         }
+        String host = authority.group(1);
         String address = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        int port = uri.getPort() < 0 ? DEFAULT_PORT : uri.getPort();
+        int port = authority.group(2) == null ? DEFAULT_PORT : Integer.parseInt(authority.group(2));
         return new Endpoint(address, port, security(scheme, text));
     }
 

@@ -40,7 +40,15 @@ final class EndpointTest {
 
     @Test
     void textIsPrintedAsItWasParsed() {
-        for (String text : List.of("http://h:1", "https://h:1", "h:1", "[::1]:1", "in-process:s")) {
+        for (String text :
+                List.of(
+                        "http://h:1",
+                        "https://h:1",
+                        "h:1",
+                        "[::1]:1",
+                        "in-process:s",
+                        "http://state_store:1",
+                        "_a.b_c.1d:1")) {
             assertThat(Endpoint.parse(text)).hasToString(text);
         }
     }
@@ -56,7 +64,10 @@ final class EndpointTest {
                         "http://h:1/path",
                         "h:99999",
                         "h:0",
-                        "a b")) {
+                        "a b",
+                        "user@a_b:1",
+                        "a_b:x",
+                        "a:1,b:2")) {
             assertThatIllegalArgumentException().as(text).isThrownBy(() -> Endpoint.parse(text));
         }
     }

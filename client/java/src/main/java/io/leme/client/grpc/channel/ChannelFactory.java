@@ -157,9 +157,7 @@ final class ChannelFactory implements AutoCloseable {
     /// Gives ranges and watches an event loop each, because gRPC assigns its few loops round-robin,
     /// and a request would wait while its loop reads a large response.
     private NettyChannelBuilder builder(Endpoint endpoint, Lane lane) {
-        var builder =
-                NettyChannelBuilder.forAddress(
-                        endpoint.host(), endpoint.port(), credentials(endpoint));
+        NettyChannelBuilder builder = builder(endpoint);
         if (lane == Lane.RANGES) {
             builder.idleTimeout(RANGES_IDLE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
@@ -167,6 +165,15 @@ final class ChannelFactory implements AutoCloseable {
                 ? builder
                 : builder.channelType(NioSocketChannel.class)
                         .eventLoopGroup(ownLoops.computeIfAbsent(lane, ChannelFactory::newLoop));
+    }
+
+    @SuppressWarnings("deprecation") // The successor registers a resolver for the whole JVM.
+    private NettyChannelBuilder builder(Endpoint endpoint) {
+        ChannelCredentials credentials = credentials(endpoint);
+        return HostResolver.isNeededFor(endpoint)
+                ? NettyChannelBuilder.forTarget("dns:///" + endpoint.authority(), credentials)
+                        .nameResolverFactory(HostResolver.factory(endpoint))
+                : NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port(), credentials);
     }
 
     @SuppressWarnings("deprecation") // Netty 4.1, which a user may have, lacks the successor.
