@@ -18,7 +18,10 @@ import io.leme.client.kv.Kv;
 import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.top.Top;
+import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Creates, connects and closes the parts of one client.
 record ConnectedClient(
@@ -33,8 +36,12 @@ record ConnectedClient(
         Top top)
         implements LemeClient {
     /// @throws IllegalArgumentException if TLS files can't be read
-    static LemeClient open(ClientSettings settings, int requestConnections, LongSupplier nanoTime) {
-        var context = new ClientContext(settings, requestConnections, nanoTime);
+    static LemeClient open(
+            ClientSettings settings,
+            int requestConnections,
+            @Nullable Callable<String> password,
+            LongSupplier nanoTime) {
+        var context = new ClientContext(settings, requestConnections, password, nanoTime);
         var calls = new UnaryCalls(context, settings.timing().requestTimeout());
         var kv = new GrpcKv(calls);
         return new ConnectedClient(
@@ -47,6 +54,11 @@ record ConnectedClient(
                 new GrpcAuth(calls),
                 new GrpcHistory(calls),
                 new GrpcTop(calls));
+    }
+
+    @Override
+    public Duration requestTimeout() {
+        return calls.requestTimeout();
     }
 
     @Override

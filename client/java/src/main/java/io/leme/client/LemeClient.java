@@ -1,6 +1,7 @@
 package io.leme.client;
 
 import io.leme.client.auth.Auth;
+import io.leme.client.config.Timing;
 import io.leme.client.history.History;
 import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
@@ -8,6 +9,7 @@ import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.top.Top;
 import io.leme.client.watch.Watches;
+import java.time.Duration;
 
 /// Client of one etcd or Leme cluster, shared by all threads of a program.
 public interface LemeClient extends AutoCloseable {
@@ -56,8 +58,14 @@ public interface LemeClient extends AutoCloseable {
         throw new UnsupportedOperationException("this client does not read the load");
     }
 
-    /// Fails all requests in flight, ends watchers and lease renewals, and waits at most 5 s for
-    /// the connections to close. Leases are not revoked: they expire after their time to live.
+    /// How long one request may take, including all its attempts.
+    default Duration requestTimeout() {
+        return Timing.standard().requestTimeout();
+    }
+
+    /// Fails all requests in flight, ends watchers, reports kept leases and sessions as lost, and
+    /// waits at most 5 s for the connections to close. Leases are not revoked: they expire after
+    /// their time to live.
     @Override
     void close();
 }

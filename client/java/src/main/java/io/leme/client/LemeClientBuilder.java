@@ -9,10 +9,13 @@ import io.leme.client.config.Timing;
 import io.leme.client.config.TlsMaterial;
 import io.leme.client.config.UserPassword;
 import io.leme.client.kv.ByteSequence;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,7 @@ public final class LemeClientBuilder {
     private long watchBufferBytes = WATCH_BUFFER_BYTES;
     private @Nullable Executor executor;
     private @Nullable UserPassword user;
+    private @Nullable Callable<String> passwordSource;
     private @Nullable CallObserver observer;
     private ByteSequence namespace = ByteSequence.empty();
     private int requestConnections;
@@ -46,7 +50,7 @@ public final class LemeClientBuilder {
         var etcdctl = new EtcdctlVariables(variables);
         endpoints = etcdctl.endpoints().orElse(endpoints);
         tls = etcdctl.tls().orElse(tls);
-        user = etcdctl.user().orElse(user);
+        etcdctl.user().ifPresent(named -> user(named.user(), named.password()));
         environmentRead = true;
         return this;
     }
@@ -77,6 +81,20 @@ public final class LemeClientBuilder {
     /// Sets a user of the store. The client renews its token when it expires.
     public LemeClientBuilder user(String name, String password) {
         user = new UserPassword(name, password);
+        passwordSource = null;
+        return this;
+    }
+
+    /// Sets a user whose password is the content of a file, without surrounding white space. The
+    /// file is read at each login, so it may rotate, as the token of a service account does.
+    public LemeClientBuilder userWithPasswordFile(String name, Path file) {
+        return userWithPasswordFrom(name, () -> Files.readString(file).strip());
+    }
+
+    /// Sets a user whose password is asked for at each login, on a thread that may block.
+    public LemeClientBuilder userWithPasswordFrom(String name, Callable<String> source) {
+        user = new UserPassword(name, "");
+        passwordSource = source;
         return this;
     }
 
@@ -108,9 +126,10 @@ public final class LemeClientBuilder {
 
     /// Sets the executor that completes futures and calls listeners.
     ///
-    /// By default the client has its own threads: for futures as many as there are processors, and
-    /// at least 4; for listeners as many as have pending calls. `Runnable::run` uses the network
-    /// threads, which saves a thread switch; then no listener and no dependent stage may block.
+    /// By default the client starts as many threads as it needs, so that any callback may block.
+    /// Blocking methods, locks and sessions never need this executor. `Runnable::run` uses the
+    /// network threads, which saves a thread switch; then no callback may block, and blocking
+    /// methods fail in one.
     public LemeClientBuilder executor(Executor newExecutor) {
         executor = newExecutor;
         return this;
@@ -128,8 +147,8 @@ public final class LemeClientBuilder {
         return this;
     }
 
-    /// Sets how many bytes of undelivered events one watcher may buffer before its stream is no
-    /// longer read; 8 MiB by default.
+    /// Sets how many bytes of undelivered events one watcher may buffer before the store is made to
+    /// hold further ones back; 8 MiB by default.
     public LemeClientBuilder watchBufferBytes(long bytes) {
         watchBufferBytes = bytes;
         return this;
@@ -173,6 +192,7 @@ public final class LemeClientBuilder {
                         observer,
                         namespace),
                 requestConnections,
+                passwordSource,
                 nanoTime);
     }
 }

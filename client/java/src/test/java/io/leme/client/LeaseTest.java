@@ -79,6 +79,15 @@ class LeaseTest extends ClientTestBase {
     }
 
     @Test
+    void leasesAreLostWhenTheClientIsClosed() throws Exception {
+        client.leases().keepAlive(7, listener);
+
+        client.close();
+
+        assertThat(listener.nextAfterRenewals()).isEqualTo("lost CANCELLED");
+    }
+
+    @Test
     void keepAliveOnceReturnsTheTimeToLive() {
         etcd.lease().ttl(5);
         assertThat(client.leases().keepAliveOnce(7)).isEqualTo(5);

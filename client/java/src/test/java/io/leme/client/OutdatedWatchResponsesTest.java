@@ -50,6 +50,9 @@ class OutdatedWatchResponsesTest extends WatcherTestBase {
     @Test
     void aResumedWatcherDoesNotGoBackBehindItsProgress() throws Exception {
         watch(ALL_A);
+        while (store.revision() < 20) {
+            store.put("b", "not watched");
+        }
         etcd.watch().send(progress(20));
         assertThat(seen.next()).isEqualTo("progress 20");
         etcd.watch().drop(Status.UNAVAILABLE);

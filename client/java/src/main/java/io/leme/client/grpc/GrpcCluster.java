@@ -3,6 +3,7 @@ package io.leme.client.grpc;
 import io.leme.client.config.Endpoint;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.EndpointChannel;
+import io.leme.client.grpc.channel.ResultFuture;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.maintenance.Alarm;
 import io.leme.client.maintenance.Cluster;
@@ -60,17 +61,18 @@ public record GrpcCluster(UnaryCalls calls) implements Cluster {
 
     @Override
     public CompletableFuture<Void> moveLeaderAsync(long id) {
-        return moveLeader(id, calls.context().pool().members());
+        return calls.context().handOver(moveLeader(id, calls.context().pool().members()));
     }
 
     /// Only the leader takes this request, so it goes to one endpoint after the other.
     private CompletableFuture<Void> moveLeader(long id, List<EndpointChannel> left) {
         CompletableFuture<Void> first =
-                calls.callMember(
-                                left.get(0),
-                                MaintenanceGrpc.getMoveLeaderMethod(),
-                                MoveLeaderRequest.newBuilder().setTargetID(id).build(),
-                                response -> response)
+                ResultFuture.detach(
+                                calls.callMember(
+                                        left.get(0),
+                                        MaintenanceGrpc.getMoveLeaderMethod(),
+                                        MoveLeaderRequest.newBuilder().setTargetID(id).build(),
+                                        response -> response))
                         .thenAccept(response -> {});
         return first.exceptionallyCompose(thrown -> {
             Throwable failure = thrown instanceof CompletionException ? thrown.getCause() : thrown;
@@ -114,10 +116,9 @@ public record GrpcCluster(UnaryCalls calls) implements Cluster {
     @Override
     public CompletableFuture<Void> defragmentAsync(Endpoint endpoint) {
         return calls.callMember(
-                        calls.context().pool().member(endpoint),
-                        MaintenanceGrpc.getDefragmentMethod(),
-                        DefragmentRequest.getDefaultInstance(),
-                        response -> response)
-                .thenAccept(response -> {});
+                calls.context().pool().member(endpoint),
+                MaintenanceGrpc.getDefragmentMethod(),
+                DefragmentRequest.getDefaultInstance(),
+                UnaryCalls::discard);
     }
 }

@@ -4,6 +4,7 @@ import io.leme.client.config.Endpoint;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.EndpointChannel;
+import io.leme.client.grpc.channel.ResultFuture;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.convert.KvRequestConverter;
 import io.leme.client.grpc.convert.KvResponseConverter;
@@ -52,13 +53,20 @@ public record GrpcMaintenance(UnaryCalls calls) implements Maintenance {
     @Override
     public CompletableFuture<EndpointHealth> healthAsync(Endpoint endpoint) {
         long begin = calls.context().now();
-        return calls.callMember(
+        var read =
+                calls.callMember(
                         member(endpoint),
                         KVGrpc.getRangeMethod(),
                         KvRequestConverter.range(HEALTH_KEY, RangeOptions.standard()),
-                        KvResponseConverter::range)
-                .handle((found, failure) ->
-                        health(endpoint, Duration.ofNanos(calls.context().now() - begin), failure));
+                        KvResponseConverter::range);
+        return calls.context()
+                .handOver(
+                        ResultFuture.detach(read)
+                                .handle((found, failure) ->
+                                        health(
+                                                endpoint,
+                                                Duration.ofNanos(calls.context().now() - begin),
+                                                failure)));
     }
 
     @Override

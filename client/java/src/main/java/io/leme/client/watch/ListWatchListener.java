@@ -8,7 +8,8 @@ import java.util.List;
 /// in order, on the client's executor. An exception ends the watcher with [#onError].
 public interface ListWatchListener {
     /// All keys at one revision, in key order: at the start, and after changes were lost to a
-    /// compaction. They replace all that was delivered before, so a missing key has been deleted.
+    /// compaction or a restore. They replace all that was delivered before, so a missing key has
+    /// been deleted.
     void onList(List<KeyValue> kvs, long revision);
 
     /// The changes that follow the last call.

@@ -18,7 +18,9 @@ import io.leme.wire.rpc.MemberListResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// One member of a fake cluster, which listens on loopback, or serves this JVM without a network.
@@ -36,6 +38,7 @@ public final class FakeEtcd implements AutoCloseable {
     private final FakeWatch watch;
     private final FakeLease lease;
     private final AtomicInteger connections = new AtomicInteger();
+    private final List<String> passwords = new CopyOnWriteArrayList<>();
     private Server server;
     private int port;
     private volatile long clusterId = 1;
@@ -87,7 +90,7 @@ public final class FakeEtcd implements AutoCloseable {
     private Server build() {
         return builder()
                 .addService(new FakeKv(store, faults, probes))
-                .addService(new FakeAuth(faults))
+                .addService(new FakeAuth(faults, passwords))
                 .addService(new MemberListService())
                 .addService(watch)
                 .addService(lease)
@@ -131,6 +134,11 @@ public final class FakeEtcd implements AutoCloseable {
 
     public int acceptedConnections() {
         return connections.get();
+    }
+
+    /// The passwords of all logins so far.
+    public List<String> passwords() {
+        return List.copyOf(passwords);
     }
 
     public Faults faults() {

@@ -18,6 +18,7 @@ public final class FakeStore {
     private final List<Runnable> watching = new CopyOnWriteArrayList<>();
     private long revision = 1;
     private long compacted;
+    private volatile long clusterId = 1;
 
     /// Puts all pairs of `key`, `value` in one revision.
     public synchronized long put(String... pairs) {
@@ -51,6 +52,14 @@ public final class FakeStore {
             watching.forEach(Runnable::run);
         }
         return revision;
+    }
+
+    /// Loses all keys and revisions, and goes on as this cluster.
+    public synchronized void reset(long cluster) {
+        keys.clear();
+        history.clear();
+        revision = 1;
+        clusterId = cluster;
     }
 
     public synchronized void compact(long compactRevision) {
@@ -96,7 +105,7 @@ public final class FakeStore {
 
     ResponseHeader header() {
         return ResponseHeader.newBuilder()
-                .setClusterId(1)
+                .setClusterId(clusterId)
                 .setMemberId(2)
                 .setRevision(revision())
                 .setRaftTerm(3)

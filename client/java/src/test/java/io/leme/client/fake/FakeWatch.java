@@ -19,6 +19,8 @@ public final class FakeWatch extends WatchGrpc.WatchImplBase {
     private final List<WatchCreateRequest> created = new CopyOnWriteArrayList<>();
     private final List<Long> cancelled = new CopyOnWriteArrayList<>();
     private final AtomicInteger streams = new AtomicInteger();
+    private final AtomicInteger progressAnswers = new AtomicInteger();
+    private volatile long lag;
     private volatile int fragmentsBeforeBreak = -1;
     private volatile boolean repeatsResponses;
     private volatile boolean readsRequests = true;
@@ -74,6 +76,24 @@ public final class FakeWatch extends WatchGrpc.WatchImplBase {
     /// Sends a response to every watcher, whatever it has asked for.
     public void send(WatchResponse.Builder response) {
         open.forEach(stream -> stream.sendToAll(response));
+    }
+
+    /// Reports a revision that is this much behind the store's.
+    public void lagBy(long revisions) {
+        lag = revisions;
+    }
+
+    long lag() {
+        return lag;
+    }
+
+    /// The number of progress requests that were answered.
+    public int progressAnswers() {
+        return progressAnswers.get();
+    }
+
+    void recordProgressAnswer() {
+        progressAnswers.incrementAndGet();
     }
 
     /// The number of streams so far.

@@ -132,6 +132,7 @@ final class FakeWatchStream implements StreamObserver<WatchRequest> {
             if (progressRequested && isSynced()) {
                 progressRequested = false;
                 send(answer(-1).build());
+                owner.recordProgressAnswer();
             }
         }
     }
@@ -176,7 +177,8 @@ final class FakeWatchStream implements StreamObserver<WatchRequest> {
     }
 
     private WatchResponse.Builder answer(long id) {
-        return WatchResponse.newBuilder().setHeader(store.header()).setWatchId(id);
+        var header = store.header().toBuilder().setRevision(store.revision() - owner.lag());
+        return WatchResponse.newBuilder().setHeader(header).setWatchId(id);
     }
 
     void end(Status status) {

@@ -15,7 +15,12 @@ public final class Faults {
 
     /// Rejects the next requests as unavailable, without running them.
     public void unavailable(int times, String text) {
-        unavailableAs = Status.UNAVAILABLE.withDescription(text);
+        refuse(times, Status.UNAVAILABLE.withDescription(text));
+    }
+
+    /// Rejects the next requests, without running them.
+    public void refuse(int times, Status status) {
+        unavailableAs = status;
         unavailable.set(times);
     }
 

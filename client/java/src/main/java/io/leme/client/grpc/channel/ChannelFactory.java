@@ -31,11 +31,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Creates the gRPC channels of one client, with its TLS and keepalive settings.
 final class ChannelFactory implements AutoCloseable {
@@ -179,8 +182,7 @@ final class ChannelFactory implements AutoCloseable {
     @SuppressWarnings("deprecation") // Netty 4.1, which a user may have, lacks the successor.
     private static EventLoopGroup newLoop(Lane lane) {
         return new NioEventLoopGroup(
-                1,
-                ClientExecutors.named("leme-client-" + lane.name().toLowerCase(Locale.ROOT) + "-"));
+                1, ClientExecutors.networkThreads(lane.name().toLowerCase(Locale.ROOT)));
     }
 
     /// Whether the endpoint is reached over the network without TLS.
@@ -208,8 +210,9 @@ final class ChannelFactory implements AutoCloseable {
         }
     }
 
-    /// Tells a [CallObserver] about the calls to one endpoint.
+    /// Tells a [CallObserver] about the calls to one endpoint. What it throws is only logged.
     record CallObservation(CallObserver observer, Endpoint endpoint) implements ClientInterceptor {
+        private static final Logger LOG = LoggerFactory.getLogger(CallObservation.class);
 
         @Override
         public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
@@ -220,14 +223,22 @@ final class ChannelFactory implements AutoCloseable {
             return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
                 @Override
                 public void start(Listener<RespT> listener, Metadata headers) {
-                    CallObserver.Call observed =
-                            observer.start(method.getFullMethodName(), endpoint);
-                    observed.headers()
-                            .forEach((name, value) ->
-                                    headers.put(
-                                            Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER),
-                                            value));
-                    super.start(new ObservedListener<>(listener, observed), headers);
+                    Listener<RespT> told = listener;
+                    try {
+                        CallObserver.Call observed =
+                                Objects.requireNonNull(
+                                        observer.start(method.getFullMethodName(), endpoint));
+                        told = new ObservedListener<>(listener, observed);
+                        observed.headers()
+                                .forEach((name, value) ->
+                                        headers.put(
+                                                Metadata.Key.of(
+                                                        name, Metadata.ASCII_STRING_MARSHALLER),
+                                                value));
+                    } catch (RuntimeException | AssertionError thrown) {
+                        LOG.warn("the observer threw an exception", thrown);
+                    }
+                    super.start(told, headers);
                 }
             };
         }
@@ -243,7 +254,11 @@ final class ChannelFactory implements AutoCloseable {
 
             @Override
             public void onClose(Status status, Metadata trailers) {
-                observed.end(status.isOk() ? null : StoreExceptions.code(status));
+                try {
+                    observed.end(status.isOk() ? null : StoreExceptions.code(status));
+                } catch (RuntimeException | Error thrown) {
+                    LOG.warn("the observer threw an exception", thrown);
+                }
                 super.onClose(status, trailers);
             }
         }

@@ -2,8 +2,9 @@ package io.leme.client.grpc.channel;
 
 import io.leme.client.config.ClientSettings;
 import io.leme.client.config.UserPassword;
-import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,25 +23,38 @@ public final class ClientContext implements AutoCloseable {
     private final EndpointPool pool;
     private final EndpointMonitor monitor;
     private final ClientExecutors executors;
+    private final @Nullable Executor callers;
+    private final boolean observed;
     private final LongSupplier nanoTime;
     private final @Nullable UserAuthentication authentication;
 
     /// @throws IllegalArgumentException if TLS files can't be read
     public ClientContext(ClientSettings settings, LongSupplier nanoTime) {
-        this(settings, 0, nanoTime);
+        this(settings, 0, null, nanoTime);
     }
 
     /// @param requestConnections see [io.leme.client.LemeClientBuilder#separateConnections]; 0 if
     ///   all calls share one connection
+    /// @param password replaces the password of the settings; null to use that
     /// @throws IllegalArgumentException if TLS files can't be read
-    public ClientContext(ClientSettings settings, int requestConnections, LongSupplier nanoTime) {
+    public ClientContext(
+            ClientSettings settings,
+            int requestConnections,
+            @Nullable Callable<String> password,
+            LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.executors = ClientExecutors.start(settings.executor());
+        this.executors = ClientExecutors.start();
+        this.callers = settings.executor();
+        this.observed = settings.observer() != null;
         UserPassword user = settings.user();
         this.authentication =
                 user == null
                         ? null
-                        : new UserAuthentication(user, settings.timing().requestTimeout());
+                        : new UserAuthentication(
+                                user.user(),
+                                password == null ? user::password : password,
+                                settings.timing().requestTimeout(),
+                                executors.futures());
         try {
             this.pool =
                     new EndpointPool(
@@ -69,16 +83,17 @@ public final class ClientContext implements AutoCloseable {
     /// Whether a request that failed like this can succeed with a new token, which the next one
     /// asks for.
     public boolean renewsToken(StoreException failure) {
-        UserAuthentication user = authentication;
-        // A client has no token if authentication was off when it asked, as on a new follower.
-        boolean refused =
-                failure.is(ErrorReason.INVALID_AUTH_TOKEN)
-                        || failure.text().equals(UserAuthentication.NO_USER);
-        if (user == null || !refused) {
-            return false;
+        return UserAuthentication.refusesToken(failure) && expireToken();
+    }
+
+    /// Lets the next request log in again.
+    ///
+    /// @return false if the client has no user
+    public boolean expireToken() {
+        if (authentication != null) {
+            authentication.expire();
         }
-        user.expire();
-        return true;
+        return authentication != null;
     }
 
     public EndpointPool pool() {
@@ -124,22 +139,65 @@ public final class ClientContext implements AutoCloseable {
         }
     }
 
+    boolean hasCallersExecutor() {
+        return callers != null;
+    }
+
+    /// Whether code of the caller may run on the network threads.
+    boolean callbacksMayBlockNetwork() {
+        return callers != null || observed;
+    }
+
+    /// A copy of a future of the client, for a caller. Its dependent stages never run on the thread
+    /// that completes the original, which may hold a lock.
+    public <T> CompletableFuture<T> handOver(CompletableFuture<T> original) {
+        if (original.isDone()) {
+            return original.copy();
+        }
+        var copy = new ResultFuture<T>(this, CallKind.READ, now() + Long.MAX_VALUE / 2);
+        var unused =
+                original.whenCompleteAsync(
+                        (value, failure) ->
+                                copy.deliver(() -> {
+                                    if (failure == null) {
+                                        copy.complete(value);
+                                    } else {
+                                        copy.completeExceptionally(failure);
+                                    }
+                                }),
+                        this::runOnOwnThread);
+        return copy;
+    }
+
     /// Completes a future, on the executor for futures.
     void completeFuture(Runnable completion) {
-        executeOrRun(executors.futures(), completion);
+        execute(callers == null ? executors.futures() : callers, completion);
     }
 
-    /// Calls a listener, on the executor for listeners.
-    public void callListener(Runnable call) {
-        executeOrRun(executors.listeners(), call);
+    /// Where the methods of this listener are called.
+    public Executor executorFor(Object listener) {
+        Executor chosen =
+                callers == null || listener instanceof InternalListener
+                        ? executors.listeners()
+                        : callers;
+        return call -> execute(chosen, call);
     }
 
-    /// Runs the task on this thread if the executor rejects it, because callers wait for results
-    /// and for last calls.
-    private static void executeOrRun(Executor executor, Runnable task) {
+    /// Uses a thread of the client if the executor rejects the task, because callers wait for
+    /// results and for last calls.
+    private void execute(Executor executor, Runnable task) {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException full) {
+            runOnOwnThread(task);
+        }
+    }
+
+    /// Runs the task on this thread if the client is closed.
+    void runOnOwnThread(Runnable task) {
+        try {
+            executors.futures().execute(task);
+        } catch (RejectedExecutionException closed) {
             task.run();
         }
     }

@@ -1,9 +1,8 @@
 package io.leme.client.grpc.channel;
 
-import java.util.List;
-import java.util.concurrent.Executor;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -11,62 +10,48 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.jspecify.annotations.Nullable;
 
-/// Executors of one client: a timer thread and, unless the caller provides an executor, threads
-/// that complete futures and call listeners.
+/// Executors of one client: a timer thread, and threads that complete futures and call listeners,
+/// unless the caller provides an executor for that.
 ///
-/// Futures and listeners have separate threads, because a listener may block, and may wait for a
-/// future. The requests in flight bound the number of futures that wait for a thread. The watchers
-/// and kept leases bound the number of listener threads, because each has one call at a time.
-///
-/// @param owned executors to shut down with the client
+/// No task waits for a thread, because any callback may block. The requests in flight bound the
+/// number of threads for futures. The watchers and kept leases bound the number of listener
+/// threads, because each has one call at a time.
 record ClientExecutors(
-        ScheduledExecutorService timer,
-        Executor futures,
-        Executor listeners,
-        List<ExecutorService> owned)
+        ScheduledExecutorService timer, ExecutorService futures, ExecutorService listeners)
         implements AutoCloseable {
-    private static final int MIN_FUTURE_THREADS = 4;
+    private static final String PREFIX = "leme-client-";
     private static final long IDLE_SECONDS = 30;
 
-    static ClientExecutors start(@Nullable Executor callers) {
-        ScheduledThreadPoolExecutor timer =
-                new ScheduledThreadPoolExecutor(1, named("leme-client-timer-"));
+    static ClientExecutors start() {
+        var timer = new ScheduledThreadPoolExecutor(1, networkThreads("timer"));
         timer.setRemoveOnCancelPolicy(true);
-        if (callers != null) {
-            return new ClientExecutors(timer, callers, callers, List.of());
-        }
-        ExecutorService futures = futureThreads();
-        ExecutorService listeners = listenerThreads();
-        return new ClientExecutors(timer, futures, listeners, List.of(futures, listeners));
+        return new ClientExecutors(timer, onDemand("answers"), onDemand("listeners"));
     }
 
-    private static ExecutorService futureThreads() {
-        int size = Math.max(MIN_FUTURE_THREADS, Runtime.getRuntime().availableProcessors());
-        ThreadPoolExecutor threads =
-                new ThreadPoolExecutor(
-                        size,
-                        size,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        named("leme-client-answers-"));
-        threads.allowCoreThreadTimeOut(true);
-        return threads;
-    }
-
-    private static ExecutorService listenerThreads() {
+    private static ExecutorService onDemand(String name) {
         return new ThreadPoolExecutor(
                 0,
                 Integer.MAX_VALUE,
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
-                named("leme-client-listeners-"));
+                named(PREFIX + name + "-"));
     }
 
-    static ThreadFactory named(String prefix) {
+    /// For threads that other calls need, and that must therefore not wait for one.
+    static ThreadFactory networkThreads(String name) {
+        return new DefaultThreadFactory(PREFIX + name, true);
+    }
+
+    /// Whether this is one of the [#networkThreads], or of the event loops that gRPC shares between
+    /// all clients. The event loops of an application's own Netty have other names.
+    static boolean isOnNetworkThread() {
+        return Thread.currentThread() instanceof FastThreadLocalThread thread
+                && (thread.getName().startsWith(PREFIX) || thread.getName().startsWith("grpc-"));
+    }
+
+    private static ThreadFactory named(String prefix) {
         AtomicInteger count = new AtomicInteger();
         return task -> {
             Thread thread = new Thread(task, prefix + count.incrementAndGet());
@@ -79,6 +64,7 @@ record ClientExecutors(
     @Override
     public void close() {
         timer.shutdown();
-        owned.forEach(ExecutorService::shutdown);
+        futures.shutdown();
+        listeners.shutdown();
     }
 }

@@ -84,6 +84,11 @@ public final class StoreExceptions {
         return rejected(ErrorReason.COMPACTED);
     }
 
+    /// The store lacks revisions that a watcher has received, as after a restore.
+    public static StoreException wentBack() {
+        return rejected(ErrorReason.FUTURE_REVISION);
+    }
+
     public static StoreException leaseNotFound() {
         return rejected(ErrorReason.LEASE_NOT_FOUND);
     }

@@ -46,7 +46,13 @@ public final class UnaryCalls {
     /// Sends a write whose response has nothing that callers need.
     public <ReqT, RespT> CompletableFuture<Void> write(
             MethodDescriptor<ReqT, RespT> method, ReqT message) {
-        return write(method, message, response -> response).thenAccept(response -> {});
+        return write(method, message, UnaryCalls::discard);
+    }
+
+    /// Decodes a response that has nothing that callers need.
+    @SuppressWarnings("NullAway") // Void has no other value.
+    public static Void discard(Object response) {
+        return null;
     }
 
     /// Sends a request that any member can answer, and waits for the response, which the calling

@@ -30,19 +30,22 @@ import org.jspecify.annotations.Nullable;
 /// @param <RespT> the response message
 /// @param <T> the result that the caller gets
 final class UnaryRequest<ReqT, RespT, T> {
+    /// A signed token is outdated by each change of a user or role, and these often come in a row.
+    private static final int MAX_LOGINS = 10;
+
     private final UnaryCalls calls;
     private final MethodDescriptor<ReqT, RespT> method;
     private final ReqT message;
     private final CallKind kind;
     private final Function<RespT, T> decode;
-    private final CompletableFuture<T> result = new CompletableFuture<>();
+    private final ResultFuture<T> result;
     private final Backoff backoff;
     private final long deadlineNanos;
     private EndpointChannel member;
     private boolean oneMember;
     private boolean awaited;
     private @Nullable Author author;
-    private boolean tokenRenewed;
+    private int logins;
     private int failures;
     private @Nullable StoreException lastFailure;
     private volatile @Nullable ClientCall<ReqT, RespT> current;
@@ -60,6 +63,7 @@ final class UnaryRequest<ReqT, RespT, T> {
         this.decode = decode;
         this.backoff = calls.context().newBackoff();
         this.deadlineNanos = calls.context().now() + calls.requestTimeout().toNanos();
+        this.result = new ResultFuture<>(calls.context(), kind, deadlineNanos);
         this.member = calls.context().pool().first();
     }
 
@@ -85,14 +89,14 @@ final class UnaryRequest<ReqT, RespT, T> {
     }
 
     CompletableFuture<T> start() {
-        var unused = result.whenComplete((value, failure) -> cancelCallIfResultCancelled());
+        var unused = result.whenComplete((value, failure) -> cancelCallIfAbandoned());
         attempt();
         return result;
     }
 
-    private void cancelCallIfResultCancelled() {
+    private void cancelCallIfAbandoned() {
         ClientCall<ReqT, RespT> call = current;
-        if (result.isCancelled() && call != null) {
+        if (result.isAbandoned() && call != null) {
             call.cancel("cancelled by the caller", null);
         }
     }
@@ -131,7 +135,7 @@ final class UnaryRequest<ReqT, RespT, T> {
         } else {
             member.calls().send(call, message, observer);
         }
-        cancelCallIfResultCancelled();
+        cancelCallIfAbandoned();
     }
 
     private long nanosLeft() {
@@ -148,9 +152,9 @@ final class UnaryRequest<ReqT, RespT, T> {
         }
         if (calls.isClosed() && failure.family() == ErrorFamily.NOT_NOW) {
             fail(StoreExceptions.closed());
-        } else if (!tokenRenewed && calls.context().renewsToken(failure)) {
+        } else if (logins < MAX_LOGINS && calls.context().renewsToken(failure)) {
             // The store has not looked at the request itself, also where it was sent.
-            tokenRenewed = true;
+            logins++;
             attempt();
         } else if (!oneMember && mayRetry(failure, sent)) {
             retry(failure);
@@ -205,7 +209,7 @@ final class UnaryRequest<ReqT, RespT, T> {
         if (awaited) {
             completion.run();
         } else {
-            calls.context().completeFuture(completion);
+            result.deliver(completion);
         }
     }
 

@@ -9,11 +9,14 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.leme.client.config.UserPassword;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.AuthenticateResponse;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -27,13 +30,32 @@ final class UserAuthentication {
     static final String NO_USER = "etcdserver: user name is empty";
     private static final String NOT_ENABLED = "etcdserver: authentication is not enabled";
 
-    private final UserPassword user;
+    /// The errors after which etcd's Go client logs in again, the last one in the words of etcd
+    /// 3.4. A client has no token if authentication was off when it asked, as on a new follower.
+    private static final Set<String> TOKEN_REFUSALS =
+            Set.of(
+                    ErrorReason.INVALID_AUTH_TOKEN.text(),
+                    NO_USER,
+                    "etcdserver: revision of auth store is old",
+                    "auth: revision in header is old");
+
+    private final String user;
+    private final Callable<String> password;
     private final Duration timeout;
+    private final Executor executor;
     private @Nullable CompletableFuture<String> token;
 
-    UserAuthentication(UserPassword user, Duration timeout) {
+    /// @param password is asked at each login, on the executor
+    UserAuthentication(
+            String user, Callable<String> password, Duration timeout, Executor executor) {
         this.user = user;
+        this.password = password;
         this.timeout = timeout;
+        this.executor = executor;
+    }
+
+    static boolean refusesToken(StoreException failure) {
+        return TOKEN_REFUSALS.contains(failure.text());
     }
 
     /// The interceptor for one member. A login is among its `calls`, because the requests to all
@@ -63,22 +85,34 @@ final class UserAuthentication {
     private synchronized CompletableFuture<String> token(Channel channel, OpenCalls calls) {
         CompletableFuture<String> known = token;
         if (known == null || known.isCompletedExceptionally()) {
-            known = new CompletableFuture<>();
+            known =
+                    CompletableFuture.supplyAsync(this::readPassword, executor)
+                            .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+                            .thenCompose(secret -> authenticate(channel, calls, secret));
             token = known;
-            authenticate(channel, calls, known);
         }
         return known;
     }
 
-    private void authenticate(Channel channel, OpenCalls calls, CompletableFuture<String> result) {
+    /// A failure is temporary, because a file that is being replaced must not end the streams.
+    private String readPassword() {
+        try {
+            return password.call();
+        } catch (Exception failure) {
+            throw Status.UNAVAILABLE
+                    .withDescription("the password can't be read: " + failure)
+                    .asRuntimeException();
+        }
+    }
+
+    private CompletableFuture<String> authenticate(
+            Channel channel, OpenCalls calls, String secret) {
+        var result = new CompletableFuture<String>();
         CallOptions options =
                 CallOptions.DEFAULT.withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
         calls.send(
                 channel.newCall(AuthGrpc.getAuthenticateMethod(), options),
-                AuthenticateRequest.newBuilder()
-                        .setName(user.user())
-                        .setPassword(user.password())
-                        .build(),
+                AuthenticateRequest.newBuilder().setName(user).setPassword(secret).build(),
                 new StreamObserver<AuthenticateResponse>() {
                     @Override
                     public void onNext(AuthenticateResponse response) {
@@ -98,6 +132,7 @@ final class UserAuthentication {
                     @Override
                     public void onCompleted() {}
                 });
+        return result;
     }
 
     /// The credentials of one call.

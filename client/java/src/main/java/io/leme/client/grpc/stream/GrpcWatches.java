@@ -12,6 +12,7 @@ import io.leme.client.watch.Watcher;
 import io.leme.client.watch.Watches;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -32,12 +33,12 @@ public final class GrpcWatches implements Watches, AutoCloseable {
         this.context = context;
         this.kv = kv;
         this.bufferBytes = bufferBytes;
-        this.shared = new WatchStream(context, () -> {});
+        this.shared = new WatchStream(context, kv, lastId::incrementAndGet, () -> {});
     }
 
     @Override
     public Watcher watch(WatchRequest request, WatchListener listener) {
-        WatchSession session = newSession(request, listener);
+        WatchSession session = newSession(request, listener, context.executorFor(listener));
         session.start();
         return session;
     }
@@ -45,12 +46,14 @@ public final class GrpcWatches implements Watches, AutoCloseable {
     @Override
     public Flow.Publisher<WatchEvent> publisher(WatchRequest request) {
         WatchRequest alone = request.withOwnStream(true);
-        return subscriber ->
-                new WatchSubscription(
-                                subscriber,
-                                listener -> newSession(alone, listener),
-                                context::callListener)
-                        .start();
+        return subscriber -> {
+            Executor executor = context.executorFor(subscriber);
+            new WatchSubscription(
+                            subscriber,
+                            listener -> newSession(alone, listener, executor),
+                            executor::execute)
+                    .start();
+        };
     }
 
     @Override
@@ -63,20 +66,16 @@ public final class GrpcWatches implements Watches, AutoCloseable {
         return watcher;
     }
 
-    WatchSession newSession(WatchRequest request, WatchListener listener) {
+    WatchSession newSession(WatchRequest request, WatchListener listener, Executor executor) {
         WatchStream stream = request.ownStream() ? newStream() : shared;
-        return new WatchSession(
-                lastId.incrementAndGet(),
-                request,
-                listener,
-                stream,
-                bufferBytes,
-                context::callListener);
+        return new WatchSession(request, listener, stream, bufferBytes, executor::execute);
     }
 
     private WatchStream newStream() {
         WatchStream[] self = new WatchStream[1];
-        WatchStream stream = new WatchStream(context, () -> separate.remove(self[0]));
+        WatchStream stream =
+                new WatchStream(
+                        context, kv, lastId::incrementAndGet, () -> separate.remove(self[0]));
         self[0] = stream;
         separate.add(stream);
         if (closed) {

@@ -61,7 +61,8 @@ public final class KeepAliveStream implements AutoCloseable {
     /// Renews a lease until the returned handle is closed or the lease is lost.
     public LeaseKeepAlive keepAlive(long id, LeaseListener listener) {
         KeepAliveSubscription subscription =
-                new KeepAliveSubscription(id, this, listener, context::callListener);
+                new KeepAliveSubscription(
+                        id, this, listener, context.executorFor(listener)::execute);
         lock.runLocked(() -> add(subscription));
         return subscription;
     }
@@ -70,7 +71,8 @@ public final class KeepAliveStream implements AutoCloseable {
         if (closed) {
             throw StoreExceptions.closed();
         }
-        long lostNanos = context.now() + firstRenewalTimeout.toNanos();
+        long lostNanos =
+                context.now() + firstRenewalTimeout.plusMillis(CHECK_INTERVAL_MILLIS).toNanos();
         KeepAliveState lease =
                 leases.computeIfAbsent(subscription.id(), id -> new KeepAliveState(id, lostNanos));
         lease.add(subscription);
@@ -104,8 +106,7 @@ public final class KeepAliveStream implements AutoCloseable {
     public void close() {
         lock.runLocked(() -> {
             closed = true;
-            leases.clear();
-            stopIfEmpty();
+            loseAll(StoreExceptions.closed());
         });
     }
 
@@ -149,7 +150,8 @@ public final class KeepAliveStream implements AutoCloseable {
     private void checkLeases() {
         long now = context.now();
         for (KeepAliveState lease : List.copyOf(leases.values())) {
-            if (lease.isLost(now)) {
+            // At the next check the store may already have ended the lease.
+            if (lease.isLost(now + TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MILLIS))) {
                 lose(lease, lease.notRenewed());
             } else {
                 sendIfDue(lease);
@@ -182,6 +184,10 @@ public final class KeepAliveStream implements AutoCloseable {
         }
     }
 
+    private void loseAll(StoreException cause) {
+        List.copyOf(leases.values()).forEach(lease -> lose(lease, cause));
+    }
+
     private void lose(KeepAliveState lease, StoreException cause) {
         leases.remove(lease.id());
         lease.onLost(cause);
@@ -194,8 +200,8 @@ public final class KeepAliveStream implements AutoCloseable {
     }
 
     private void reconnect(StoreException failure, EndpointChannel member) {
-        if (StoreExceptions.isFinal(failure) && !context.renewsToken(failure)) {
-            List.copyOf(leases.values()).forEach(lease -> lose(lease, failure));
+        if (!context.renewsToken(failure) && StoreExceptions.isFinal(failure)) {
+            loseAll(failure);
             return;
         }
         LOG.debug("the lease keep-alive stream broke, reconnecting: {}", failure.getMessage());

@@ -4,6 +4,7 @@ import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.Backoff;
 import io.leme.client.grpc.channel.ClientContext;
+import io.leme.client.grpc.channel.ResultFuture;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
@@ -18,12 +19,13 @@ import io.leme.client.watch.Watcher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lists keys, watches them from the revision after the list, and begins again after a compaction,
-/// as the reflector of Kubernetes does.
+/// Lists keys, watches them from the revision after the list, and begins again after a compaction
+/// or a restore, as the reflector of Kubernetes does.
 ///
 /// Each step starts the next one, so only one runs at a time. Only `close` comes in between.
 final class ListWatcher implements Watcher {
@@ -35,6 +37,7 @@ final class ListWatcher implements Watcher {
     private final GrpcWatches watches;
     private final KeyRange keys;
     private final ListWatchListener listener;
+    private final Executor executor;
     private final Backoff backoff;
     private final CompletableFuture<Long> created = new CompletableFuture<>();
     private volatile @Nullable WatchSession current;
@@ -51,6 +54,7 @@ final class ListWatcher implements Watcher {
         this.watches = watches;
         this.keys = keys;
         this.listener = listener;
+        this.executor = context.executorFor(listener);
         this.backoff = context.newBackoff();
     }
 
@@ -64,7 +68,7 @@ final class ListWatcher implements Watcher {
             return;
         }
         var unused =
-                kv.rangeAsync(rest, PAGE.withRevision(revision))
+                ResultFuture.detach(kv.rangeAsync(rest, PAGE.withRevision(revision)))
                         .whenCompleteAsync(
                                 (page, failure) -> {
                                     if (failure == null) {
@@ -76,7 +80,7 @@ final class ListWatcher implements Watcher {
                                         onListFailed((StoreException) failure);
                                     }
                                 },
-                                context::callListener);
+                                executor);
     }
 
     private void onPage(RangeResult page, long revision, List<KeyValue> found) {
@@ -92,12 +96,16 @@ final class ListWatcher implements Watcher {
     private void onListFailed(StoreException failure) {
         if (StoreExceptions.isClosed(failure)) {
             close();
-        } else if (StoreExceptions.isFinal(failure) && !failure.is(ErrorReason.COMPACTED)) {
+        } else if (StoreExceptions.isFinal(failure) && !isRevisionGone(failure)) {
             fail(failure);
         } else {
             LOG.warn("the list of {} failed and begins again: {}", keys, failure.text());
             listAgain();
         }
+    }
+
+    private static boolean isRevisionGone(StoreException failure) {
+        return failure.is(ErrorReason.COMPACTED) || failure.is(ErrorReason.FUTURE_REVISION);
     }
 
     private void listAgain() {
@@ -108,7 +116,8 @@ final class ListWatcher implements Watcher {
 
     private void watchAfter(long revision) {
         WatchRequest request = WatchRequest.of(keys).withStartRevision(revision + 1);
-        WatchSession session = watches.newSession(request, new EventRelay());
+        WatchSession session = watches.newSession(request, new EventRelay(), executor);
+        session.follow(revision);
         // Set before `ended` is read, so that a concurrent close sees this session or is seen here.
         current = session;
         if (ended) {
@@ -150,7 +159,7 @@ final class ListWatcher implements Watcher {
 
     @Override
     public CompletableFuture<Long> created() {
-        return created.copy();
+        return context.handOver(created);
     }
 
     @Override
@@ -180,7 +189,11 @@ final class ListWatcher implements Watcher {
 
         @Override
         public void onError(StoreException error) {
-            fail(error);
+            if (isRevisionGone(error)) {
+                listAgain();
+            } else {
+                fail(error);
+            }
         }
     }
 }

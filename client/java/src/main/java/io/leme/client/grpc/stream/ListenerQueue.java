@@ -112,7 +112,7 @@ final class ListenerQueue {
         }
         try {
             next.call.run();
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | Error thrown) {
             LOG.warn("a listener threw an exception", thrown);
         }
         synchronized (this) {

@@ -13,9 +13,11 @@ import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,8 +25,8 @@ import org.slf4j.LoggerFactory;
 /// One gRPC call of a watch stream, to one member. Guarded by the lock of its [WatchStream], which
 /// replaces it when it breaks and ignores what it receives after that.
 ///
-/// It requests one response at a time, and only while no watcher is slow: gRPC's flow control holds
-/// the rest back at the server.
+/// It requests one response at a time, and none while its only watcher is slow: gRPC's flow control
+/// holds the rest back at the server.
 final class WatchCall extends ClientCall.Listener<WatchResponse> implements OpenCalls.Movable {
     private static final Logger LOG = LoggerFactory.getLogger(WatchCall.class);
 
@@ -39,8 +41,17 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
     /// Created watchers, by the id that the server assigned.
     private final Map<Long, WatchSession> created = new HashMap<>();
 
+    /// Watchers that are cancelled at the server until their listener has caught up.
+    private final Set<WatchSession> suspended = new HashSet<>();
+
     private boolean responseRequested;
     private boolean progressPending;
+    private long progressRequests;
+    private long progressAnswers;
+
+    /// The number of the last progress request of a caller. Listeners get no later answers. They
+    /// are counted, because an answer does not name its request.
+    private long lastWantedProgress;
 
     WatchCall(WatchStream stream, EndpointChannel member) {
         this.stream = stream;
@@ -53,19 +64,48 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
         call.start(this, RequireLeaderHeader.create());
     }
 
+    /// Uses a new id each time, so that late responses to an earlier one are ignored.
     void create(WatchSession session) {
-        pendingCreates.put(session.id(), session);
-        call.sendMessage(session.createRequest());
+        long id = stream.nextWatchId();
+        pendingCreates.put(id, session);
+        call.sendMessage(session.createRequest(id));
+    }
+
+    void suspend(WatchSession session) {
+        if (created.remove(session.watchId(), session)) {
+            cancel(session);
+            suspended.add(session);
+        }
+    }
+
+    void resume(WatchSession session) {
+        if (suspended.remove(session)) {
+            create(session);
+        }
     }
 
     void cancel(WatchSession session) {
+        suspended.remove(session);
         call.sendMessage(WatchConverter.cancel(session.watchId()));
     }
 
-    /// Waits until the transport is ready. Requests that wait are merged, so that none pile up.
     void requestProgress() {
+        lastWantedProgress = progressRequests + 1;
+        sendProgressRequest();
+    }
+
+    /// Asks for progress that no listener gets, unless the stream is not being read.
+    void requestQuietProgress() {
+        if (responseRequested) {
+            sendProgressRequest();
+        }
+    }
+
+    /// Waits until the transport is ready. Requests that wait are merged, so that none pile up.
+    private void sendProgressRequest() {
         progressPending = !call.isReady();
         if (!progressPending) {
+            progressRequests++;
             call.sendMessage(WatchConverter.progress());
         }
     }
@@ -95,7 +135,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
     public void onReady() {
         stream.runLocked(() -> {
             if (stream.isCurrent(this) && progressPending) {
-                requestProgress();
+                sendProgressRequest();
             }
         });
     }
@@ -146,7 +186,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
             call.sendMessage(WatchConverter.cancel(response.getWatchId()));
         } else {
             created.put(response.getWatchId(), session);
-            session.onCreated(response.getWatchId(), response.getHeader().getRevision());
+            session.onCreated(response.getWatchId(), response.getHeader());
             stream.onWatcherCreated(session);
         }
     }
@@ -175,11 +215,15 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
         if (session == null || session.isEnded()) {
             return;
         }
+        if (session.skipTo(response.getCompactRevision())) {
+            create(session);
+            return;
+        }
         if (response.getCompactRevision() > 0) {
             session.onCompacted(response.getCompactRevision());
         } else {
             StoreException refusal = StoreExceptions.ofCancelReason(response.getCancelReason());
-            if (stream.reconnectsWithNewToken(refusal, member)) {
+            if (stream.reconnectsWithNewToken(session, refusal, member)) {
                 return;
             }
             session.onRefused(refusal);
@@ -188,8 +232,9 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
     }
 
     private void handleProgress(long revision) {
+        boolean wanted = ++progressAnswers <= lastWantedProgress;
         for (WatchSession session : List.copyOf(created.values())) {
-            stream.drainListener(session, session.onProgress(revision));
+            stream.drainListener(session, session.onProgress(revision, wanted));
         }
     }
 
@@ -200,7 +245,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
         boolean isProgress = response.getEventsCount() == 0 && !response.getFragment();
         boolean slow =
                 isProgress
-                        ? session.onProgress(response.getHeader().getRevision())
+                        ? session.onProgress(response.getHeader().getRevision(), true)
                         : session.onEvents(response);
         stream.drainListener(session, slow);
     }

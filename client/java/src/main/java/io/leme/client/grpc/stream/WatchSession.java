@@ -5,10 +5,12 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.grpc.convert.WatchConverter;
+import io.leme.client.kv.KeyRange;
 import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.wire.kv.Event;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +27,6 @@ final class WatchSession implements Watcher {
     private static final long EVENT_OVERHEAD_BYTES = 128;
     private static final long SIGNAL_BYTES = 64;
 
-    private final long id;
     private final WatchRequest request;
     private final WatchListener listener;
     private final WatchStream stream;
@@ -41,27 +42,38 @@ final class WatchSession implements Watcher {
     /// come.
     private long requestedRevision;
 
+    /// The last progress that only the client asked for, or 0. Older etcds may report it ahead of
+    /// events, so it does not move `resumeRevision`.
+    private long quietRevision;
+
+    /// What `quietRevision` was when the watcher was last created again. Only a compaction makes
+    /// the watcher rely on it.
+    private long skippableRevision;
+
+    /// The highest revision that the store has reported.
+    private long storeRevision;
+
+    private long clusterId;
+    private boolean endsWithCluster;
+    private boolean loggedInAgain;
     private long lastEventRevision;
     private List<Event> fragments = new ArrayList<>();
     private boolean disconnectReported;
     private boolean connected;
     private boolean ended;
-    private long watchId;
+    private long watchId = -1;
 
     WatchSession(
-            long id,
             WatchRequest request,
             WatchListener listener,
             WatchStream stream,
             long bufferBytes,
             Consumer<Runnable> executor) {
-        this.id = id;
         this.request = request;
         this.listener = listener;
         this.stream = stream;
         this.queue = new ListenerQueue(executor, bufferBytes, () -> stream.onRoom(this));
         this.resumeRevision = request.startRevision();
-        this.watchId = id;
     }
 
     /// @throws StoreException if the client is closed
@@ -69,8 +81,27 @@ final class WatchSession implements Watcher {
         stream.add(this);
     }
 
-    long id() {
-        return id;
+    /// Follows a list of this revision. Another cluster ends the watcher, whatever its revision,
+    /// because listing again does no harm.
+    void follow(long listRevision) {
+        storeRevision = listRevision;
+        endsWithCluster = true;
+    }
+
+    KeyRange keys() {
+        return request.keys();
+    }
+
+    /// Whether the listener has taken over the care for progress and for the store's revision.
+    boolean tracksProgress() {
+        return request.ownStream() && request.progressNotify();
+    }
+
+    /// True once for a watcher whose creation was refused.
+    boolean mayLogInAgain() {
+        boolean first = !connected && !loggedInAgain;
+        loggedInAgain = true;
+        return first;
     }
 
     /// The id that the server assigned on the current call.
@@ -86,13 +117,17 @@ final class WatchSession implements Watcher {
         return queue;
     }
 
-    io.leme.wire.rpc.WatchRequest createRequest() {
+    /// Drops the fragments of an incomplete revision, because the store sends the whole of it
+    /// again.
+    io.leme.wire.rpc.WatchRequest createRequest(long id) {
+        watchId = id;
+        fragments = new ArrayList<>();
         return WatchConverter.create(id, request, resumeRevision);
     }
 
     @Override
     public CompletableFuture<Long> created() {
-        return created.copy();
+        return stream.context().handOver(created);
     }
 
     @Override
@@ -105,8 +140,20 @@ final class WatchSession implements Watcher {
         stream.close(this);
     }
 
-    void onCreated(long assignedId, long revision) {
+    void onCreated(long assignedId, ResponseHeader header) {
+        long revision = header.getRevision();
+        if (endsWithCluster && clusterId != 0 && clusterId != header.getClusterId()) {
+            stream.fail(this, StoreExceptions.wentBack());
+            return;
+        }
+        if (revision < storeRevision && !tracksProgress()) {
+            stream.failIfStoreIsBefore(storeRevision, this);
+        }
+        clusterId = header.getClusterId();
+        storeRevision = Math.max(storeRevision, revision);
+        skippableRevision = quietRevision;
         connected = true;
+        loggedInAgain = false;
         if (disconnectReported) {
             disconnectReported = false;
             enqueue(SIGNAL_BYTES, listener::onResumed);
@@ -116,7 +163,7 @@ final class WatchSession implements Watcher {
         if (resumeRevision == 0) {
             resumeRevision = revision + 1;
         }
-        queue.add(0, () -> created.complete(revision));
+        created.complete(revision);
     }
 
     /// @return whether the listener is too slow
@@ -133,9 +180,14 @@ final class WatchSession implements Watcher {
         }
         lastEventRevision = fresh.get(fresh.size() - 1).getKv().getModRevision();
         resumeRevision = Math.max(resumeRevision, lastEventRevision + 1);
-        long storeRevision = Math.max(lastEventRevision, response.getHeader().getRevision());
+        if (fresh.get(0).getKv().getModRevision() <= quietRevision) {
+            quietRevision = 0;
+            skippableRevision = 0;
+        }
+        long sentAt = Math.max(lastEventRevision, response.getHeader().getRevision());
+        storeRevision = Math.max(storeRevision, sentAt);
         long weight = fresh.stream().mapToLong(WatchSession::weight).sum();
-        return enqueue(weight, () -> listener.onEvents(WatchConverter.batch(fresh, storeRevision)));
+        return enqueue(weight, () -> listener.onEvents(WatchConverter.batch(fresh, sentAt)));
     }
 
     /// Only the last revision of a fragment can go on in the next. The others are passed on at
@@ -166,22 +218,37 @@ final class WatchSession implements Watcher {
     /// Ignores a revision before the start, and one before what the listener has received, which a
     /// member reports while it lags behind the previous one.
     ///
+    /// @param wanted false if only the client asked for it
     /// @return whether the listener is too slow
-    boolean onProgress(long revision) {
+    boolean onProgress(long revision, boolean wanted) {
         boolean outdated = revision < request.startRevision() || revision < resumeRevision - 1;
         if (!connected || !fragments.isEmpty() || outdated) {
+            return false;
+        }
+        storeRevision = Math.max(storeRevision, revision);
+        if (!wanted) {
+            quietRevision = revision;
             return false;
         }
         resumeRevision = Math.max(resumeRevision, revision + 1);
         return enqueue(SIGNAL_BYTES, () -> listener.onProgress(revision));
     }
 
-    /// Drops the fragments of an incomplete revision, because the next call sends the whole of it
-    /// again. Reports an outage once, however many attempts to reconnect fail.
+    /// Moves on to a compacted revision if the watcher is known to have no events before it.
+    ///
+    /// @return whether the watcher can be created again
+    boolean skipTo(long compactRevision) {
+        boolean quiet =
+                resumeRevision < compactRevision && compactRevision <= skippableRevision + 1;
+        if (quiet) {
+            resumeRevision = compactRevision;
+        }
+        return quiet;
+    }
+
+    /// Reports an outage once, however many attempts to reconnect fail.
     void onBroken(StoreException cause) {
-        fragments = new ArrayList<>();
         connected = false;
-        watchId = id;
         if (!disconnectReported) {
             disconnectReported = true;
             enqueue(SIGNAL_BYTES, () -> listener.onDisconnected(cause));
@@ -189,21 +256,18 @@ final class WatchSession implements Watcher {
     }
 
     void onCompacted(long compactRevision) {
-        ended = true;
         enqueue(0, () -> listener.onCompacted(compactRevision));
-        queue.complete(() -> reportClosed(StoreExceptions.compacted()));
+        end(StoreExceptions.compacted());
     }
 
     void onRefused(StoreException cause) {
-        ended = true;
         queue.add(0, () -> listener.onError(cause));
-        queue.complete(() -> reportClosed(cause));
+        end(cause);
     }
 
     void onClosed() {
-        ended = true;
         queue.clear();
-        queue.complete(() -> reportClosed(StoreExceptions.closed()));
+        end(StoreExceptions.closed());
     }
 
     private boolean enqueue(long weight, Runnable call) {
@@ -224,14 +288,15 @@ final class WatchSession implements Watcher {
                 ErrorFamily.BROKEN, ErrorCode.INTERNAL, "the watch listener failed", thrown);
     }
 
-    /// Drops the pending calls: a listener that has failed gets no more events.
-    void onListenerFailed(StoreException failure) {
+    /// Drops the pending calls, because the listener has failed or the store has lost their events.
+    void onFailed(StoreException failure) {
         queue.clear();
         onRefused(failure);
     }
 
-    private void reportClosed(StoreException reason) {
+    private void end(StoreException reason) {
+        ended = true;
         created.completeExceptionally(reason);
-        listener.onClosed();
+        queue.complete(listener::onClosed);
     }
 }
