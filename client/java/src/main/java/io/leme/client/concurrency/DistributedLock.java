@@ -15,15 +15,18 @@ public final class DistributedLock {
 
     /// Waits for the lock.
     ///
-    /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost
+    /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost, or the
+    ///   key of this caller is deleted
     public LockHold acquire() throws InterruptedException {
-        return acquire(KeyQueue.NO_TIMEOUT).orElseThrow();
+        return acquire(WaitLimit.NO_TIMEOUT).orElseThrow();
     }
 
-    /// Waits for the lock for a limited time, with a duration of 0 not at all.
+    /// Waits for the lock for a limited time, with a duration of 0 not at all. If the store is
+    /// slow, it takes at most one request timeout longer.
     ///
     /// @return empty if others had it all the time
-    /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost
+    /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost, or the
+    ///   key of this caller is deleted
     public Optional<LockHold> acquire(Duration timeout) throws InterruptedException {
         return queue.enter(ByteSequence.empty(), timeout).map(place -> new LockHold(queue, place));
     }

@@ -20,9 +20,10 @@ public final class Election {
     /// Waits until this caller is the leader.
     ///
     /// @param value what others see, such as the leader's address
-    /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost
+    /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost, or the
+    ///   key of this caller is deleted
     public Leadership campaign(ByteSequence value) throws InterruptedException {
-        Place place = queue.enter(value, KeyQueue.NO_TIMEOUT).orElseThrow();
+        Place place = queue.enter(value, WaitLimit.NO_TIMEOUT).orElseThrow();
         return new Leadership(queue, place);
     }
 
@@ -41,7 +42,7 @@ public final class Election {
         return queue.session()
                 .client()
                 .watches()
-                .listAndWatch(keys(), new LeaderListener(onLeader, onError));
+                .listAndWatch(keys(), new LeaderListener(queue::contains, onLeader, onError));
     }
 
     /// The keys of all who stand for election.

@@ -12,16 +12,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// Keeps the keys of an election, and reports the oldest one whenever it changes.
 final class LeaderListener implements ListWatchListener {
+    private final Predicate<KeyValue> isCandidate;
     private final Consumer<Optional<KeyValue>> onLeader;
     private final Consumer<StoreException> onError;
     private final Map<ByteSequence, KeyValue> candidates = new TreeMap<>();
     private Optional<KeyValue> leader = Optional.empty();
     private boolean reported;
 
-    LeaderListener(Consumer<Optional<KeyValue>> onLeader, Consumer<StoreException> onError) {
+    LeaderListener(
+            Predicate<KeyValue> isCandidate,
+            Consumer<Optional<KeyValue>> onLeader,
+            Consumer<StoreException> onError) {
+        this.isCandidate = isCandidate;
         this.onLeader = onLeader;
         this.onError = onError;
     }
@@ -55,6 +61,7 @@ final class LeaderListener implements ListWatchListener {
     private void reportChange() {
         Optional<KeyValue> oldest =
                 candidates.values().stream()
+                        .filter(isCandidate)
                         .min(Comparator.comparingLong(KeyValue::createRevision));
         if (!reported || !oldest.equals(leader)) {
             reported = true;

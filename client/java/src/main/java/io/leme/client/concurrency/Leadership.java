@@ -7,8 +7,9 @@ import io.leme.client.kv.Compare;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.PutOptions;
 import io.leme.client.kv.Txn;
+import java.util.concurrent.CompletableFuture;
 
-/// A won election, until it is closed or the session is lost.
+/// A won election, until it is closed or [#lost].
 public final class Leadership implements AutoCloseable {
     private final KeyQueue queue;
     private final Place place;
@@ -28,6 +29,12 @@ public final class Leadership implements AutoCloseable {
         if (!queue.session().client().kv().txn(change).succeeded()) {
             throw StoreExceptions.leaseNotFound();
         }
+    }
+
+    /// Completes when the leadership has ended or may have: it was closed, its key was deleted or
+    /// can't be watched, or its [session][Session#lost] is lost.
+    public CompletableFuture<Void> lost() {
+        return place.loss().newFuture();
     }
 
     /// A condition for transactions that may change the store only while this caller leads.

@@ -3,8 +3,9 @@ package io.leme.client.concurrency;
 import io.leme.client.concurrency.KeyQueue.Place;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
+import java.util.concurrent.CompletableFuture;
 
-/// A lock that this caller holds, until it is closed or the session is lost.
+/// A lock that this caller holds, until it is closed or [#lost].
 public final class LockHold implements AutoCloseable {
     private final KeyQueue queue;
     private final Place place;
@@ -12,6 +13,12 @@ public final class LockHold implements AutoCloseable {
     LockHold(KeyQueue queue, Place place) {
         this.queue = queue;
         this.place = place;
+    }
+
+    /// Completes when the lock has ended or may have: it was closed, its key was deleted or can't
+    /// be watched, or its [session][Session#lost] is lost.
+    public CompletableFuture<Void> lost() {
+        return place.loss().newFuture();
     }
 
     /// A condition for transactions that may change the store only while the lock is held.

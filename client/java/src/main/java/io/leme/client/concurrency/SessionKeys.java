@@ -1,6 +1,7 @@
 package io.leme.client.concurrency;
 
 import io.leme.client.LemeClient;
+import io.leme.client.grpc.channel.ResultFuture;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.DeleteOptions;
 import io.leme.client.kv.KeyRange;
@@ -34,11 +35,15 @@ final class SessionKeys {
         this.deletions =
                 new KeyDeletions(
                         key ->
-                                client.kv()
-                                        .deleteAsync(
-                                                KeyRange.single(key), DeleteOptions.standard()),
+                                ResultFuture.detach(
+                                        client.kv()
+                                                .deleteAsync(
+                                                        KeyRange.single(key),
+                                                        DeleteOptions.standard())),
                         lost,
-                        millis -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
+                        millis ->
+                                CompletableFuture.delayedExecutor(
+                                        millis, TimeUnit.MILLISECONDS, Runnable::run));
         this.ownKey = Pattern.compile("(?s).*/" + Long.toHexString(lease) + "-[0-9]+");
     }
 
@@ -51,13 +56,12 @@ final class SessionKeys {
         return key;
     }
 
-    /// Deletes a key, and returns after the first attempt. If that fails, others follow in the
-    /// background until one succeeds or the session ends.
-    void release(ByteSequence key) {
-        if (inUse.remove(key)) {
-            // Unlike get, join is not ended by an interrupt.
-            deletions.start(key).join();
-        }
+    /// Deletes a key. If the first attempt fails, others follow until one succeeds or the session
+    /// ends.
+    ///
+    /// @return completes after the first attempt
+    CompletableFuture<Void> release(ByteSequence key) {
+        return inUse.remove(key) ? deletions.start(key) : CompletableFuture.completedFuture(null);
     }
 
     /// Gives up a key that was certainly not created. Its deletion could be refused as its creation
@@ -78,8 +82,7 @@ final class SessionKeys {
             return;
         }
         var unused =
-                client.leases()
-                        .timeToLiveAsync(lease, true)
+                ResultFuture.detach(client.leases().timeToLiveAsync(lease, true))
                         .whenComplete((attached, failure) -> listing.set(false))
                         .thenAccept(attached ->
                                 attached.keys().stream()

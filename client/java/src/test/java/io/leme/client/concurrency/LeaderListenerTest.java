@@ -14,6 +14,7 @@ final class LeaderListenerTest {
     private final List<String> leaders = new ArrayList<>();
     private final LeaderListener listener =
             new LeaderListener(
+                    kv -> true,
                     leader ->
                             leaders.add(
                                     leader.map(kv -> kv.key() + "@" + kv.modRevision())

@@ -22,6 +22,7 @@ import io.leme.client.lease.LeaseTimeToLive;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.watch.Watches;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,6 +68,11 @@ final class FaultyClient implements LemeClient {
     void heal() {
         transactions = real.kv()::txnAsync;
         deletionsFail = false;
+    }
+
+    @Override
+    public Duration requestTimeout() {
+        return real.requestTimeout();
     }
 
     @Override

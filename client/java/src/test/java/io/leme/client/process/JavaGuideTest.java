@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.LemeClient;
+import io.leme.client.concurrency.Candidate;
 import io.leme.client.concurrency.Leadership;
 import io.leme.client.concurrency.LockHold;
+import io.leme.client.concurrency.RegisteredKey;
 import io.leme.client.concurrency.Session;
 import io.leme.client.concurrency.Stm;
 import io.leme.client.config.CallObserver;
@@ -135,6 +137,27 @@ final class JavaGuideTest extends SharedEtcdTestBase {
         leadership.close();
         session.close();
         assertThat(logged).isEmpty();
+    }
+
+    @Test
+    void recipesThatOutliveTheirSession() {
+        RegisteredKey registered = RegisteredKey.start(client, key, value, 10);
+        Candidate candidate =
+                Candidate.start(
+                        client,
+                        "scheduler",
+                        value,
+                        10,
+                        leadership -> {
+                            log("leading");
+                            leadership.lost().get();
+                        });
+
+        try (registered;
+                candidate) {
+            assertThat(client.kv().get(key).first()).isPresent();
+            assertEventually(() -> assertThat(logged).containsExactly("leading"));
+        }
     }
 
     @Test
