@@ -1,6 +1,14 @@
 # shellcheck shell=bash
 # Keeps settings that are meant for other programs from affecting servers, commands, the build and the tests.
 
+# A script or a file of variables with CRLF ends each value with a carriage return. As in a flag, it stays
+# only in the name of a file that exists.
+for variable in ${!LEME_*} ${!ETCD*} ${!AWS_*} {HTTP,HTTPS,NO}_PROXY {http,https,no}_proxy SSL_CERT_{FILE,DIR} \
+  KUBECONFIG JAVA_HOME XDG_CACHE_HOME TZ; do
+  value=${!variable:-}
+  [[ $value != *$'\r' || -e $value ]] || printf -v "$variable" %s "${value%$'\r'}"
+done
+
 # Java reads arguments and file names in the character set of the locale, and in ASCII if any part of the
 # locale is not installed. The shell stays in its previous locale if the new one is not installed.
 is_utf8() {

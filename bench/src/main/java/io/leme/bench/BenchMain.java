@@ -4,6 +4,7 @@ import io.leme.bench.ceiling.CeilingMain;
 import io.leme.bench.cluster.ClusterCertificates;
 import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.Printable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -27,7 +28,7 @@ public final class BenchMain {
         } catch (InterruptedException _) {
             System.err.println("leme bench: stopped");
         } catch (Exception failure) {
-            System.err.println("leme bench: " + failure.getMessage());
+            System.err.println(Printable.message("leme bench: " + failure.getMessage()));
         } finally {
             ended.countDown();
         }

@@ -1,6 +1,7 @@
 package io.leme.store;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.Printable;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.ShutdownTimeout;
@@ -75,10 +76,11 @@ public final class StoreMain {
                 }
             };
         } catch (InvalidSettingsException wrong) {
-            System.err.println("leme store: " + wrong.getMessage());
+            System.err.println(Printable.message("leme store: " + wrong.getMessage()));
             return WRONG_SETTINGS;
         } catch (IOException failure) {
-            System.err.println("leme store: cannot start: " + failure.getMessage());
+            System.err.println(
+                    Printable.message("leme store: cannot start: " + failure.getMessage()));
             return CANNOT_START;
         } catch (RuntimeException unexpected) {
             log().error("cannot start", unexpected);

@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.Printable;
 import io.leme.common.cli.UsageException;
 import io.leme.gateway.server.StartupException;
 import io.leme.machinery.pki.PkiException;
@@ -40,9 +41,11 @@ public record CommandRunner(PrintStream out, PrintStream errors) {
             errors.println(e.report(line.name("leme")));
             return UsageException.EXIT_CODE;
         } catch (StartupException | PkiException | IOException e) {
-            errors.println(line.name("leme") + ": " + e.getMessage());
+            errors.println(Printable.message(line.name("leme") + ": " + e.getMessage()));
         } catch (UncheckedIOException e) {
-            errors.println(line.name("leme") + ": " + e.getMessage() + ": " + e.getCause());
+            errors.println(
+                    Printable.message(
+                            line.name("leme") + ": " + e.getMessage() + ": " + e.getCause()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

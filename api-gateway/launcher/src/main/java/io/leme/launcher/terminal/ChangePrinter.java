@@ -2,9 +2,9 @@ package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.common.cli.Printable;
 import io.leme.launcher.terminal.api.ResourceType;
 import io.leme.launcher.terminal.text.Output;
-import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.codec.JsonText;

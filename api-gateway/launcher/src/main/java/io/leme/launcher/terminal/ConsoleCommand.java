@@ -2,12 +2,12 @@ package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.Printable;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.RefusedRequest;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.console.StoreConsole;
-import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.launcher.terminal.top.EndpointOptions;
 import java.net.HttpURLConnection;

@@ -2,13 +2,13 @@ package io.leme.launcher.terminal;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.Printable;
 import io.leme.common.cli.UsageException;
 import io.leme.launcher.command.AdminCommands;
 import io.leme.launcher.command.ClientCommands;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.status.StatusCommand;
 import io.leme.launcher.terminal.text.Output;
-import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
 import java.util.List;
 import java.util.Map;

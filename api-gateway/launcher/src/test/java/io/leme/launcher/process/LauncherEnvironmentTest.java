@@ -53,6 +53,18 @@ class LauncherEnvironmentTest {
     }
 
     @Test
+    void theCarriageReturnOfAFileWithCrlfIsDropped() throws Exception {
+        assertThat(
+                        settings(
+                                Map.of(
+                                        "LEME_JAVA_OPTS",
+                                        "-XX:+UseG1GC\r",
+                                        "JAVA_HOME",
+                                        System.getProperty("java.home") + "\r")))
+                .contains("Using G1");
+    }
+
+    @Test
     void aSourceTreeUnpacksNativeLibrariesIntoItself() throws Exception {
         Path target = Files.createDirectory(home.resolve("target"));
 

@@ -1,5 +1,6 @@
 package io.leme.common.cli;
 
+import java.io.File;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +52,11 @@ final class ArgumentParser {
         enter(command);
         boolean flagsEnded = false;
         while (!words.isEmpty() && !unknownCommand) {
-            String word = words.remove();
+            String typed = words.remove();
+            String word = flagsEnded || isValue(typed) ? typed : withoutCarriageReturn(typed);
+            if (word.isEmpty() && !typed.isEmpty()) {
+                continue;
+            }
             if (flagsEnded || !word.startsWith("-") || word.equals("-")) {
                 if (command.subcommands().isEmpty()) {
                     readOperand(word);
@@ -71,6 +76,20 @@ final class ArgumentParser {
         if (problems.isEmpty() && !command.subcommands().isEmpty() && command.flags().isEmpty()) {
             problems.add("a command is required: " + String.join(", ", subcommandWords()));
         }
+    }
+
+    /// Whether a word is the value of a key, of which every character counts.
+    private boolean isValue(String word) {
+        return !word.startsWith("-") && command.operands().indexOf("[VALUE]") == operands.size();
+    }
+
+    /// A script with CRLF ends the last word of each line with a carriage return. It stays in the
+    /// name of a file that exists, because such a script may have created a data directory.
+    private static String withoutCarriageReturn(String word) {
+        String value = word.startsWith("-") ? word.substring(word.indexOf('=') + 1) : word;
+        return word.endsWith("\r") && !new File(value).exists()
+                ? word.substring(0, word.length() - 1)
+                : word;
     }
 
     private void enter(CommandSpec next) {
@@ -182,7 +201,7 @@ final class ArgumentParser {
         } else if (flag.isSwitch()) {
             value = "true";
         } else if (hasValue()) {
-            value = words.remove();
+            value = withoutCarriageReturn(words.remove());
         } else {
             problems.add(typedName + " needs a value");
             return;
@@ -194,7 +213,7 @@ final class ArgumentParser {
 
     private boolean hasValue() {
         return !words.isEmpty()
-                && (!flags.containsKey(words.element().split("=", 2)[0])
+                && (!flags.containsKey(withoutCarriageReturn(words.element()).split("=", 2)[0])
                         || SERVERS.contains(command.name()));
     }
 

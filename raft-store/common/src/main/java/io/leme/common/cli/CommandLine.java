@@ -155,7 +155,12 @@ public final class CommandLine {
 
     /// Reports a problem as the flag, its value and `complaint`.
     public void problem(String flag, String complaint) {
-        problem(nameOf(flag) + ": " + text(flag) + " " + complaint);
+        problem(nameOf(flag) + ": " + shown(text(flag)) + " " + complaint);
+    }
+
+    /// Quotes a value that begins or ends with a blank.
+    private static String shown(String value) {
+        return value.equals(value.strip()) ? value : "'" + value + "'";
     }
 
     /// The problems so far. Callers may add to it before [#check].
@@ -346,7 +351,7 @@ public final class CommandLine {
         } catch (IllegalArgumentException _) {
             String names =
                     EnumSet.allOf(type).toString().toLowerCase(Locale.ROOT).replace('_', '-');
-            problem(nameOf(flag) + ": " + value + " is not one of " + names);
+            problem(nameOf(flag) + ": " + shown(value) + " is not one of " + names);
             return type.getEnumConstants()[0];
         }
     }

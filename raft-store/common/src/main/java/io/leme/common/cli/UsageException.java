@@ -15,7 +15,7 @@ public final class UsageException extends RuntimeException {
     }
 
     public UsageException(List<String> problems) {
-        super(String.join("; ", problems));
+        super(Printable.message(String.join("; ", problems)));
         this.problems = List.copyOf(problems);
     }
 
@@ -30,6 +30,6 @@ public final class UsageException extends RuntimeException {
     public String report(String command) {
         String count = problems.size() == 1 ? "" : problems.size() + " problems:\n  - ";
         return "%s: %s%s\nTry: %1$s --help"
-                .formatted(command, count, String.join("\n  - ", problems));
+                .formatted(command, count, Printable.message(String.join("\n  - ", problems)));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ class CommandLineTest {
                     StoreCommands.SNAPSHOT,
                     StoreCommands.IMPORT,
                     new CommandSpec("up", "A server", FLAGS + "-v --v N  Level."),
+                    new CommandSpec("put KEY [VALUE]", "A writer", ""),
                     new CommandSpec("undo [NAME...]", "A client", FLAGS));
 
     @ParameterizedTest
@@ -99,6 +101,42 @@ class CommandLineTest {
         assertThatThrownBy(() -> checked.count("--nodes"))
                 .hasMessage("--nodes can not be negative");
         assertThatThrownBy(() -> checked.text("--port")).isInstanceOf(IllegalStateException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "up --nodes=3~|--nodes[3] []",
+                "up --nodes 3~ --proxy~|--nodes[3] --proxy[true] []",
+                "up --proxy ~|--proxy[true] []",
+                "undo -nweb~ a~|--namespace[web] [a]",
+                "snapshot save~ file~|[file]",
+                "undo -- a~|[a~]",
+                "put key~ value~|[key, value~]"
+            })
+    void theCarriageReturnOfAScriptWithCrlfIsDroppedExceptFromData(String words, String expected) {
+        readsTheSyntaxOfGo(words.replace('~', '\r'), expected.replace('~', '\r'));
+    }
+
+    @Test
+    void aDirectoryThatSuchAScriptHasCreatedIsStillFound(@TempDir Path folder) throws IOException {
+        Path data = Files.createDirectory(folder.resolve("data\r"));
+
+        assertThat(parse("up --data-dir=" + data).path("--data-dir")).contains(data);
+        assertThat(parse("up --data-dir " + data).path("--data-dir")).contains(data);
+    }
+
+    @Test
+    void aMessageShowsTheCharactersThatMakeAValueInvalid() {
+        Map.of("\u00a0", "true\\u00a0", "\u200b", "true\\u200b", " ", "'true '", "\t", "'true\\t'")
+                .forEach((suffix, shown) -> {
+                    CommandLine line =
+                            CommandLine.parse(ROOT, List.of("up", "--proxy=true" + suffix));
+                    line.isOn("--proxy");
+                    assertThat(new UsageException(line.problems()).report("leme up"))
+                            .contains("--proxy: " + shown + " is neither");
+                });
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.leme.launcher.terminal.key;
 
 import io.leme.client.kv.ByteSequence;
-import io.leme.launcher.terminal.text.Printable;
+import io.leme.common.cli.Printable;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;

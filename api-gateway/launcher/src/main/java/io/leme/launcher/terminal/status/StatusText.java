@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal.status;
 
+import io.leme.common.cli.Printable;
 import io.leme.common.time.HumanTime;
 import io.leme.gateway.history.store.StoreHealth;
 import io.leme.gateway.history.store.StoreHealth.ArchiveFigures;
@@ -12,7 +13,6 @@ import io.leme.launcher.terminal.status.StatusReport.FirstExpiry;
 import io.leme.launcher.terminal.status.StatusReport.Trouble;
 import io.leme.launcher.terminal.text.AlignedTable;
 import io.leme.launcher.terminal.text.Output;
-import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.top.TopCells;
 import java.time.Instant;

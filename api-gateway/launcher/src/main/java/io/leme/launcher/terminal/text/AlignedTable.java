@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal.text;
 
+import io.leme.common.cli.Printable;
 import java.util.ArrayList;
 import java.util.List;
 

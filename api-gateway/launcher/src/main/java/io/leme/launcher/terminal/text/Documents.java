@@ -3,6 +3,7 @@ package io.leme.launcher.terminal.text;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.cli.Printable;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.Yaml;
 import java.nio.charset.StandardCharsets;

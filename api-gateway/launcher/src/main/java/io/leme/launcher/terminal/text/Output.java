@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal.text;
 
+import io.leme.common.cli.Printable;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

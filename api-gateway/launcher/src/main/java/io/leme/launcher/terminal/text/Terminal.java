@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal.text;
 
+import io.leme.common.cli.Printable;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.FileDescriptor;

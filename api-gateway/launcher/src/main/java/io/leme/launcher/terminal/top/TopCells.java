@@ -1,6 +1,6 @@
 package io.leme.launcher.terminal.top;
 
-import io.leme.launcher.terminal.text.Printable;
+import io.leme.common.cli.Printable;
 import java.util.Locale;
 
 /// Fits figures and names into columns.

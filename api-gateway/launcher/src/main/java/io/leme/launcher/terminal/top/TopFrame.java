@@ -2,9 +2,9 @@ package io.leme.launcher.terminal.top;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.cli.Printable;
 import io.leme.common.top.RowLimit;
 import io.leme.launcher.terminal.text.Output;
-import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Style;
 import java.time.Instant;
 import java.time.ZonedDateTime;

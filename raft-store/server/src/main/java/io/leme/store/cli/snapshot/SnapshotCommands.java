@@ -2,6 +2,7 @@ package io.leme.store.cli.snapshot;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.Printable;
 import io.leme.common.cli.UsageException;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.config.InvalidSettingsException;
@@ -46,7 +47,7 @@ public final class SnapshotCommands {
         } catch (InvalidSettingsException invalid) {
             throw new UsageException(invalid.problems());
         } catch (IOException | UnknownFormatException | StorageException failure) {
-            System.err.println(line.name("leme") + ": " + describe(failure));
+            System.err.println(Printable.message(line.name("leme") + ": " + describe(failure)));
             return 1;
         }
     }

@@ -1,9 +1,12 @@
-package io.leme.launcher.terminal.text;
+package io.leme.common.cli;
 
 import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 /// Escapes control characters, so that a terminal displays them instead of interpreting them.
 public final class Printable {
+    private static final Pattern FALSE_BLANK = Pattern.compile("[\\p{Zs}&&[^ ]]");
+
     private Printable() {}
 
     /// One line, with escapes for control characters and for those that reorder or hide text.
@@ -11,8 +14,16 @@ public final class Printable {
         return escaped(text, false);
     }
 
+    /// For a message that may quote what was typed. It keeps its lines, and has escapes also for
+    /// the characters that look like a blank.
+    public static String message(String text) {
+        return FALSE_BLANK
+                .matcher(escaped(text, true))
+                .replaceAll(each -> "\\\\u" + HexFormat.of().toHexDigits(each.group().charAt(0)));
+    }
+
     /// For a text in JSON, which means the same afterwards.
-    static String json(String text) {
+    public static String json(String text) {
         return escaped(text, true);
     }
 
