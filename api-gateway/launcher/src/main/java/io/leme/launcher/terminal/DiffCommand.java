@@ -30,14 +30,14 @@ final class DiffCommand extends ApiCommand {
 
     DiffCommand(CommandLine line) {
         super(line);
+        if (!line.text("--until").equals("now")) {
+            line.need("--since", "--until");
+        }
     }
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
         var history = new HistoryClient(api, terminal);
-        if (!hasStart && !line.text("--until").equals("now")) {
-            line.need("--since", "--until");
-        }
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("apiVersion", HistoryClient.API_VERSION).put("kind", "Comparison");
         ObjectNode spec = request.putObject("spec");

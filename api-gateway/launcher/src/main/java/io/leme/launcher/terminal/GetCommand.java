@@ -13,6 +13,9 @@ import io.leme.launcher.terminal.api.ResourceType;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.meta.selector.FieldSelector;
+import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.meta.status.ApiException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,6 +49,15 @@ final class GetCommand extends ApiCommand {
 
     GetCommand(CommandLine line) {
         super(line);
+        if (selection.words().isEmpty()) {
+            throw new UsageException("name a type, such as pods");
+        }
+        try {
+            var _ = LabelSelector.parse(labels);
+            var _ = FieldSelector.parse(fields);
+        } catch (ApiException invalid) {
+            throw new UsageException("invalid selector: " + invalid.getMessage());
+        }
     }
 
     @Override
@@ -53,9 +65,6 @@ final class GetCommand extends ApiCommand {
         var history = new HistoryClient(api, terminal);
         String moment = TypedMoment.name(line, "--at", history);
         List<ObjectTarget> targets = selection.all(api);
-        if (targets.isEmpty()) {
-            throw new UsageException("name a type, such as pods");
-        }
         if (!targets.getFirst().name().isEmpty() && !(labels + fields).isEmpty()) {
             throw new UsageException("a selector can't be combined with a name");
         }

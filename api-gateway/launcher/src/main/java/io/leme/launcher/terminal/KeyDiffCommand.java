@@ -3,9 +3,9 @@ package io.leme.launcher.terminal;
 import io.leme.client.history.Location;
 import io.leme.client.history.Moment;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.gateway.history.diff.DiffLimits;
 import io.leme.launcher.terminal.DiffCommand.Format;
-import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.key.KeyDocuments;
 import io.leme.launcher.terminal.key.KeyTransition;
 import io.leme.launcher.terminal.key.SelectedKeys;
@@ -29,7 +29,7 @@ final class KeyDiffCommand extends KeyCommand {
         Moment since = locate("--since", keys).orElseGet(() -> oldest(keys));
         Moment until = moment("--until", keys);
         if (since.revision() > until.revision()) {
-            throw new TerminalFailure("--since is later than --until");
+            throw new UsageException("--since is later than --until");
         }
         keys.compare(since.revision(), until.revision(), this::print);
         if (!found) {

@@ -28,11 +28,6 @@ final class KeyUndoCommand extends KeyCommand {
 
     KeyUndoCommand(CommandLine line, Terminal terminal) {
         super(line, terminal);
-        line.exclude("--change", "--at");
-        if (line.isGiven("--change")
-                && !line.text("--change").matches("[1-9]\\d{0,17}(\\.\\d{1,9})?")) {
-            line.problem("--change", "is neither a change such as 1042.0 nor a revision");
-        }
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.status.StatusCommand;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.meta.format.NameRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +67,8 @@ public final class TerminalCommands {
             } else if (line.command().name().equals("status")) {
                 succeeded = new StatusCommand(line.check(), terminal).run();
             } else {
-                execute(line.check(), terminal);
+                checkSharedFlags(line.check(), terminal);
+                execute(line, terminal);
             }
             terminal.out().flush();
             return succeeded ? 0 : FAILED;
@@ -85,6 +87,26 @@ public final class TerminalCommands {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return FAILED;
+        }
+    }
+
+    /// Runs before any connection, so that a mistake has the same exit code whatever a server does.
+    private static void checkSharedFlags(CommandLine line, Terminal terminal) {
+        List<String> given = line.given();
+        given.stream().filter(flag -> line.flag(flag).isSwitch()).forEach(line::isOn);
+        TypedMoment.check(line, terminal.clock());
+        if (given.contains("--namespace")
+                && !line.optional("--namespace")
+                        .map(NameRules::dnsLabel)
+                        .orElse(List.of())
+                        .isEmpty()) {
+            line.problem("--namespace", "is not the name of a namespace");
+        }
+        if (given.contains("--change")) {
+            line.exclude("--change", "--at");
+            if (!line.text("--change").matches(TypedMoment.REVISION + "(\\.\\d{1,9})?")) {
+                line.problem("--change", "is neither a change such as 1042.0 nor a revision");
+            }
         }
     }
 
@@ -113,7 +135,7 @@ public final class TerminalCommands {
     private static void report(Terminal terminal, String problem, String advice) {
         ignoringClosed(terminal.out()::flush);
         ignoringClosed(() -> {
-            terminal.err().line(Printable.of(problem));
+            terminal.err().line(Printable.message(Printable.of(problem)));
             if (!advice.isEmpty()) {
                 terminal.err().line(Printable.of(advice));
             }

@@ -25,6 +25,8 @@ final class UndoCommand extends ApiCommand {
     /// An object whose status changes all the time may need several.
     private static final int MAX_ATTEMPTS = 10;
 
+    private static final String NO_OBJECT = "name an object, such as deploy/web, or a --change";
+
     private final TargetOptions targets = TargetOptions.of(line);
     private final boolean dryRun = line.isOn("--dry-run");
     private final boolean yes = line.isOn("--yes");
@@ -32,6 +34,9 @@ final class UndoCommand extends ApiCommand {
 
     UndoCommand(CommandLine line) {
         super(line);
+        if (targets.words().isEmpty() && !line.isGiven("--change")) {
+            throw new UsageException(NO_OBJECT);
+        }
     }
 
     @Override
@@ -130,7 +135,6 @@ final class UndoCommand extends ApiCommand {
     }
 
     private UndoSubject subject(Terminal terminal, ClusterConnection api) {
-        line.exclude("--change", "--at");
         var history = new HistoryClient(api, terminal);
         Optional<ObjectTarget> target = targets.atMostOne(api);
         if (line.isGiven("--change")) {
@@ -138,9 +142,7 @@ final class UndoCommand extends ApiCommand {
         }
         ObjectTarget object =
                 target.filter(each -> !each.name().isEmpty())
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        "name an object, such as deploy/web, or a --change"));
+                        .orElseThrow(() -> new UsageException(NO_OBJECT));
         return !line.isGiven("--at")
                 ? UndoSubject.lastChange(object, history)
                 : UndoSubject.since(

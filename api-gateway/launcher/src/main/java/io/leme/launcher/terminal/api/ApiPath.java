@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal.api;
 
+import io.leme.common.cli.UsageException;
 import io.leme.machinery.meta.status.GoText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 public record ApiPath(String text) {
     public ApiPath {
         if (!text.startsWith("/")) {
-            throw new TerminalFailure("not a path of the API: " + text);
+            throw new UsageException("not a path of the API: " + text);
         }
     }
 
@@ -20,7 +21,7 @@ public record ApiPath(String text) {
                 || segment.equals(".")
                 || segment.equals("..")
                 || segment.contains("/")) {
-            throw new TerminalFailure(GoText.quoted(segment) + " is not a name");
+            throw new UsageException(GoText.quoted(segment) + " is not a name");
         }
         return new ApiPath(text + "/" + escaped(segment));
     }

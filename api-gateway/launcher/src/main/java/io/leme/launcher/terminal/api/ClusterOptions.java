@@ -28,8 +28,8 @@ public record ClusterOptions(CommandLine line) {
                 headers.put("Impersonate-Group", line.all("--as-group"));
             }
             if (!headers.isEmpty() && !headers.containsKey("Impersonate-User")) {
-                throw new TerminalFailure(
-                        "--as-group needs --as, and a kubeconfig's as-groups need its as");
+                line.need("--as", "--as-group");
+                throw new TerminalFailure("a kubeconfig's as-groups need its as");
             }
             // Names the client in the history and in `managedFields`.
             headers.put("User-Agent", List.of("leme-" + line.command().name()));

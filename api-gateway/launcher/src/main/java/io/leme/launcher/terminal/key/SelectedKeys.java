@@ -81,10 +81,6 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
             Instant time = Instant.parse(moment);
             return Locator.time(time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time);
         }
-        // The store would take 0 for the newest revision.
-        if (!moment.matches("[1-9]\\d{0,17}")) {
-            throw new TerminalFailure(moment + " is not a revision");
-        }
         return Locator.revision(Long.parseLong(moment));
     }
 

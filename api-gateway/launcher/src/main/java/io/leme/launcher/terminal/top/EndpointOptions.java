@@ -99,7 +99,7 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
         try {
             return urls.stream().map(each -> Endpoint.parse(each).toString()).toList();
         } catch (IllegalArgumentException invalid) {
-            throw new TerminalFailure("--endpoints: " + invalid.getMessage());
+            throw new UsageException("--endpoints: " + invalid.getMessage());
         }
     }
 
@@ -144,7 +144,7 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
         Optional<Path> chain = file("--cert", terminal);
         Optional<Path> secret = file("--key", terminal);
         if (chain.isPresent() != secret.isPresent()) {
-            throw new TerminalFailure("--cert and --key need each other");
+            throw new UsageException("--cert and --key need each other");
         }
         return chain.map(certificate -> new IdentityFiles(certificate, secret.orElseThrow()));
     }
@@ -170,9 +170,8 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
                 .map(console -> console.readPassword("Password: "))
                 .map(String::new)
                 .orElseThrow(() ->
-                        new TerminalFailure(
-                                "--user has no password",
-                                "Give it with --password or ETCDCTL_PASSWORD."));
+                        new UsageException(
+                                "--user has no password; give it with --password or ETCDCTL_PASSWORD"));
     }
 
     private Optional<String> value(String flag, Terminal terminal) {
