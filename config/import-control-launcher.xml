@@ -43,6 +43,9 @@
     <allow pkg="io.leme.gateway.history.store"/>
     <allow pkg="io.leme.gateway.configfile"/>
     <allow pkg="io.leme.gateway.kubeconfig"/>
+    <!-- The credentials of a kubeconfig. -->
+    <allow class="io.leme.gateway.webhook.WebhookUser"/>
+    <allow class="io.leme.gateway.webhook.WebhookClient.AuthorizationHeader"/>
     <allow pkg="io.leme.launcher.terminal"/>
     <!-- Serves the console of a store. -->
     <subpackage name="console">

@@ -27,7 +27,7 @@ public final class LemeMain {
         CommandRunner.runOrExit(
                 line.command().name().equals("up")
                         ? new UpCommand(System.out, System.err)
-                        : new EnvCommand(System.out),
+                        : new EnvCommand(System.out, System.getenv()),
                 line);
     }
 }

@@ -39,8 +39,7 @@ public final class HelpMain {
                     """);
 
     private static final Task INSPECTING =
-            new Task("Inspect a cluster and undo changes", false, ClientCommands.INSPECTING);
-    private static final String MACHINES = "Machines, credentials and keys";
+            new Task("Use keys, inspect a cluster and undo changes", false, ClientCommands.ALL);
     private static final String OTHER = "Other commands";
 
     public static final CommandTree RELEASE =
@@ -65,21 +64,17 @@ public final class HelpMain {
                                             StoreCommands.PROMOTE,
                                             BenchCommands.BENCH)),
                             new Task(
-                                    MACHINES,
+                                    OTHER,
                                     true,
                                     Stream.concat(
                                                     AdminCommands.ALL.stream(),
-                                                    ClientCommands.ON_KEYS.stream())
-                                            .toList()),
-                            new Task(OTHER, true, List.of(COMPLETION, VERSION, HELP))));
+                                                    Stream.of(COMPLETION, VERSION, HELP))
+                                            .toList())));
 
     public static final CommandTree PLUGIN =
             new CommandTree(
                     "kubectl leme",
-                    List.of(
-                            INSPECTING,
-                            new Task(MACHINES, true, ClientCommands.ON_KEYS),
-                            new Task(OTHER, true, List.of(VERSION, HELP))));
+                    List.of(INSPECTING, new Task(OTHER, true, List.of(VERSION, HELP))));
 
     private HelpMain() {}
 

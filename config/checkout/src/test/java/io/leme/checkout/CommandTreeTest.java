@@ -21,6 +21,8 @@ class CommandTreeTest {
         assertThat(answer("help", 0).lines())
                 .hasSizeLessThanOrEqualTo(24)
                 .allMatch(line -> line.length() <= 80);
+        assertThat(answer("--help-all", 0)).contains("\n  kv ").doesNotContain("\n  put ");
+        assertThat(answer("help put", 0)).startsWith("Usage: leme put KEY").contains("--ttl");
         assertThat(answer("--help", 0)).isEqualTo(answer("help", 0));
         assertThat(answer("--help-all", 0)).contains("LEME_JAVA_OPTS", "\n  dist ");
     }

@@ -25,7 +25,7 @@ class FlagLiteralsTest {
         "raft-store/server, store/cli/snapshot, (snapshot|import) .*|promote",
         "api-gateway/launcher, launcher/flag, up|gateway",
         "api-gateway/launcher, launcher/terminal,"
-                + " log|get|diff|undo|top|console|status|put|del|watch|kubeconfig|(member|ca) .*"
+                + " log|get|diff|undo|top|console|status|put|del|watch|kubeconfig|(member|ca|kv) .*"
     })
     void aPackageReadsExactlyTheFlagsOfItsCommands(String module, String folder, String commands)
             throws IOException {

@@ -41,6 +41,7 @@ final class UpBanner {
 
         %sIn another shell:
           eval "$(%s env%s)"
+          %s kv put colour red    # keys: also get, list, del, watch and lock
           curl -K "$LEME_CURL" "$LEME_URL/version"
           kubectl get %s
           etcdctl get /registry/ --prefix --keys-only
@@ -62,6 +63,7 @@ final class UpBanner {
                         replication(settings) + join.map(UpBanner::joining).orElse(""),
                         launcher(),
                         dataDirectoryFlag,
+                        launcher(),
                         settings.cluster().isPresent() || join.isPresent()
                                 ? "nodes"
                                 : "namespaces");

@@ -16,7 +16,7 @@ public final class AdminCommands {
                     * --ttl DURATION = 1h  Lifetime of the token.
                     * --token-file FILE  Write the token to this new file, and name that instead.
                     """
-                            + ClientCommands.KUBECONFIG);
+                            + SharedFlags.KUBECONFIG);
 
     private static final CommandSpec REMOVE =
             new CommandSpec(
@@ -26,7 +26,7 @@ public final class AdminCommands {
                     The machine stops if it still runs. 'leme status' lists the names.
                     $ leme member remove cp-2
                     """
-                            + ClientCommands.KUBECONFIG);
+                            + SharedFlags.KUBECONFIG);
 
     private static final CommandSpec REPLACE =
             new CommandSpec(
@@ -36,7 +36,7 @@ public final class AdminCommands {
                     All machines must run. The command can be interrupted and repeated.
                     $ leme ca replace
                     """
-                            + ClientCommands.KUBECONFIG);
+                            + SharedFlags.KUBECONFIG);
 
     private static final CommandSpec FINISH =
             new CommandSpec(
@@ -47,7 +47,7 @@ public final class AdminCommands {
                     $ leme ca finish
                     * -y --yes  Do not ask for confirmation.
                     """
-                            + ClientCommands.KUBECONFIG);
+                            + SharedFlags.KUBECONFIG);
 
     private static final CommandSpec KUBECONFIG =
             new CommandSpec(
@@ -62,7 +62,7 @@ public final class AdminCommands {
                     * --server URL  Address in the kubeconfig (default: that of
                         --control-plane-endpoint, or else of the gateway).
                     """
-                            + ClientCommands.KUBECONFIG);
+                            + SharedFlags.KUBECONFIG);
 
     public static final List<CommandSpec> ALL =
             List.of(

@@ -7,30 +7,20 @@ import java.util.stream.Stream;
 
 /// The declarations of the commands that are clients of a running gateway or store.
 public final class ClientCommands {
-    static final String KUBECONFIG =
-            """
-            # Connection to the gateway
-            * --kubeconfig FILE
-                Kubeconfig to use (default: $KUBECONFIG, ~/.kube/config or leme-data/kubeconfig).
-            * --context NAME  Kubeconfig context to use.
-            --data-dir DIR  Use the cluster that has this data directory.
-            --as USER  User to impersonate.
-            --as-group GROUP  Group to impersonate. May be repeated.
-            """;
-
     private static final String OBJECTS =
             """
             TIME is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC 3339, the
             output of date), an age (10m, 2h30m, 1d, '10 minutes ago'), a revision, the
             name of a change, now or oldest.
-            With --endpoints or --prefix, without a kubeconfig, or if its operand begins
-            with a slash, the command works on one KEY of a store instead of objects.
-            In a key, \\xNN stands for a byte.
+            With --keys, --prefix or --endpoints, without a kubeconfig, or if its operand
+            begins with a slash or names a key and no type, the command works on one KEY,
+            which it finds as 'leme kv' does. In a key, \\xNN stands for a byte.
             * -n --namespace NAME  Namespace (default: that of the context).
             * -A --all-namespaces  Include all namespaces and cluster-scoped objects.
+            * --keys  Work on a key, even if it has the name of a type.
             * --prefix  Include all keys that begin with KEY.
             """
-                    + KUBECONFIG
+                    + SharedFlags.KUBECONFIG
                     + StoreCommands.ENDPOINTS;
 
     private static final CommandSpec LOG =
@@ -43,7 +33,7 @@ public final class ClientCommands {
                     $ leme log deploy --no-status
                     $ leme log -A --since 10m
                     $ leme log --since 14:00 --until 14:05 -o json
-                    $ leme log /app/ --prefix -f --endpoints 127.0.0.1:2379
+                    $ leme log app/ --prefix -f -n shop
                     * -f --follow  List the oldest change first, and keep printing new ones.
                     * --since TIME  List only changes after this time.
                     * --until TIME  List only changes up to this time.
@@ -100,7 +90,7 @@ public final class ClientCommands {
                     $ leme undo deploy/web
                     $ leme undo --change 1042.0
                     $ leme undo cm/settings --at 14:05 --dry-run
-                    $ leme undo /app/ --prefix --at 10m --endpoints 127.0.0.1:2379
+                    $ leme undo app/ --prefix --at 10m
                     * --change NAME  Change to revert, as listed by leme log. For keys, a revision
                         names all of its changes.
                     * --at --to TIME  Restore the state of this time.
@@ -129,7 +119,7 @@ public final class ClientCommands {
                     * -o --output text|json = text  Output format; json implies --once.
                     --store NAME = main  Which of the gateway's stores to show.
                     """
-                            + KUBECONFIG
+                            + SharedFlags.KUBECONFIG
                             + StoreCommands.ENDPOINTS);
 
     private static final CommandSpec CONSOLE =
@@ -143,7 +133,7 @@ public final class ClientCommands {
                     $ leme console --endpoints 127.0.0.1:2379
                     --console-port N = 0  With --endpoints, the local port; 0 is any free one.
                     """
-                            + KUBECONFIG
+                            + SharedFlags.KUBECONFIG
                             + StoreCommands.ENDPOINTS);
 
     private static final CommandSpec STATUS =
@@ -158,59 +148,14 @@ public final class ClientCommands {
                     $ leme status --endpoints 127.0.0.1:2379
                     * -o --output text|json = text  Output format.
                     """
-                            + KUBECONFIG
+                            + SharedFlags.KUBECONFIG
                             + StoreCommands.ENDPOINTS);
 
-    private static final String KEYS =
-            """
-            The default store is 127.0.0.1:2379. In a key, \\xNN stands for a byte.
-            * --data-dir DIR  Use the store of this 'leme up', which only its gateway may write.
-            """
-                    + StoreCommands.ENDPOINTS;
-
-    private static final CommandSpec PUT =
-            new CommandSpec(
-                    "put KEY [VALUE]",
-                    "Write a key",
-                    """
-                    Without VALUE, the value is read from standard input.
-                    $ leme put /app/mode fast
-                    $ cat config.json | leme put /app/config
-                    """
-                            + KEYS);
-
-    private static final CommandSpec DEL =
-            new CommandSpec(
-                    "del KEY",
-                    "Delete a key, or the keys of a prefix",
-                    """
-                    $ leme del /app/mode
-                    $ leme del /app/ --prefix
-                    * --prefix  Delete all keys that begin with KEY.
-                    * -y --yes  Allow the empty prefix, which deletes all keys.
-                    """
-                            + KEYS);
-
-    private static final CommandSpec WATCH =
-            new CommandSpec(
-                    "watch KEY",
-                    "Print the changes of keys as they happen",
-                    """
-                    $ leme watch /app/ --prefix
-                    $ leme watch /app/mode --rev 2 -o json
-                    * --prefix  Watch all keys that begin with KEY.
-                    * --rev N = 0  First revision to print; 0 is the next one.
-                    * -o --output text|json = text  Output format.
-                    """
-                            + KEYS);
-
-    public static final List<CommandSpec> INSPECTING =
-            List.of(LOG, GET, DIFF, UNDO, STATUS, TOP, CONSOLE);
-
-    public static final List<CommandSpec> ON_KEYS = List.of(PUT, DEL, WATCH);
-
     public static final List<CommandSpec> ALL =
-            Stream.of(INSPECTING, ON_KEYS).flatMap(List::stream).toList();
+            Stream.concat(
+                            Stream.of(KvCommands.KV, LOG, GET, DIFF, UNDO, STATUS, TOP, CONSOLE),
+                            KvCommands.ALIASES.stream())
+                    .toList();
 
     private ClientCommands() {}
 }

@@ -320,6 +320,9 @@ public final class GatewayCommands {
                     Sets KUBECONFIG for kubectl, ETCDCTL_* for etcdctl, and two variables for curl.
                     $ eval "$(leme env)"
                     $ curl -K "$LEME_CURL" "$LEME_URL/version"
+                    $ eval "$(leme env --keys -n shop)"
+                    --keys  Point ETCDCTL_* at the keys of a namespace, instead of the store.
+                    -n --namespace NAME = default  With --keys, the namespace.
                     --data-dir DIR  Data directory of 'leme up' (default: ./leme-data).
                     """);
 

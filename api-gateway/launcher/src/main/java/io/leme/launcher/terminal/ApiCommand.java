@@ -8,6 +8,7 @@ import io.leme.launcher.terminal.text.Terminal;
 /// A command that calls the server of a kubeconfig.
 abstract class ApiCommand {
     final CommandLine line;
+    private boolean wasAnswered;
 
     ApiCommand(CommandLine line) {
         this.line = line;
@@ -18,7 +19,16 @@ abstract class ApiCommand {
 
     void connectAndRun(Terminal terminal) throws InterruptedException {
         try (ClusterConnection api = new ClusterOptions(line).connect(terminal)) {
-            run(terminal, api);
+            try {
+                run(terminal, api);
+            } finally {
+                wasAnswered = api.hasAnswered();
+            }
         }
+    }
+
+    /// Whether a request of the command has succeeded.
+    final boolean wasAnswered() {
+        return wasAnswered;
     }
 }

@@ -11,32 +11,28 @@ import io.leme.client.history.Moment;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.maintenance.FollowProgress;
-import io.leme.client.maintenance.Maintenance;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.common.time.HumanTime;
 import io.leme.gateway.history.diff.DiffLimits;
 import io.leme.gateway.history.store.StoreStatus;
-import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.terminal.KeyServerChoice.Server;
 import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.TerminalFailure;
-import io.leme.launcher.terminal.api.UpAddresses;
 import io.leme.launcher.terminal.key.EscapedBytes;
 import io.leme.launcher.terminal.key.KeyDocuments;
 import io.leme.launcher.terminal.key.KeyTransition;
 import io.leme.launcher.terminal.key.SelectedKeys;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.launcher.terminal.top.EndpointOptions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A command that calls a store about one key or prefix.
+/// A command that calls a store or a gateway about one key or prefix.
 abstract class KeyCommand {
     private static final List<String> OF_OBJECTS =
             List.of(
-                    "--namespace",
                     "--all-namespaces",
                     "--heartbeats",
                     "--no-status",
@@ -44,26 +40,24 @@ abstract class KeyCommand {
                     "--field-selector",
                     "--show-managed-fields");
 
-    /// Longer than a store's own timeout, whose error says more.
-    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
-
     final CommandLine line;
     final Terminal terminal;
     final ChangePrinter printer;
     final ByteSequence key;
     private final boolean isPrefix;
     private boolean wasBehind;
+    private boolean throughGateway;
 
     KeyCommand(CommandLine line, Terminal terminal) {
-        this(line, terminal, line.operands());
+        this(line, terminal, line.operands(), line.declares("--prefix") && line.isOn("--prefix"));
     }
 
     /// @param words the operands that name keys
-    KeyCommand(CommandLine line, Terminal terminal, List<String> words) {
+    KeyCommand(CommandLine line, Terminal terminal, List<String> words, boolean isPrefix) {
         this.line = line;
         this.terminal = terminal;
         this.printer = new ChangePrinter(terminal, false);
-        this.isPrefix = line.declares("--prefix") && line.isOn("--prefix");
+        this.isPrefix = isPrefix;
         if (words.size() != 1 || (words.getFirst().isEmpty() && !isPrefix)) {
             throw new UsageException(
                     line.declares("--prefix")
@@ -76,48 +70,107 @@ abstract class KeyCommand {
     /// A variable alone does not divert a line from a kubeconfig, because `pods` is a valid key
     /// too. No type begins with a slash.
     static boolean isSelected(CommandLine line, Terminal terminal) {
-        var endpoints = new EndpointOptions(line);
-        boolean selectsStore = endpoints.selectsStore(terminal, OF_OBJECTS, List.of("--prefix"));
-        if (endpoints.needsGateway(OF_OBJECTS)) {
+        if (!line.declares("--namespace")) {
             return false;
         }
-        return !line.declares("--kubeconfig")
-                || endpoints.isGiven()
-                || line.isGiven("--prefix")
-                || line.operands().stream().anyMatch(word -> word.startsWith("/"))
-                || ((selectsStore || line.operands().size() == 1)
-                        && !new ClusterOptions(line).hasKubeconfig(terminal));
+        var endpoints = new EndpointOptions(line);
+        boolean selectsStore = endpoints.selectsStore(terminal, OF_OBJECTS, List.of());
+        if (!line.declares("--keys")) {
+            return true;
+        }
+        Optional<String> ofObjects = OF_OBJECTS.stream().filter(line.given()::contains).findFirst();
+        ofObjects.ifPresent(flag -> line.exclude(flag, "--prefix", "--keys"));
+        return ofObjects.isEmpty()
+                && (endpoints.isGiven()
+                        || line.isOn("--keys")
+                        || line.isGiven("--prefix")
+                        || hasOutput(line, "raw")
+                        || line.operands().stream().anyMatch(word -> word.startsWith("/"))
+                        || ((selectsStore || line.operands().size() == 1)
+                                && !endpoints.needsGateway(List.of("--namespace"))
+                                && !new ClusterOptions(line).hasKubeconfig(terminal)));
+    }
+
+    /// Whether a line that is taken for objects would be valid for a key too.
+    static boolean mayBeMeant(CommandLine line) {
+        return line.declares("--keys")
+                && line.operands().size() == 1
+                && !line.operands().contains("")
+                && !hasOutput(line, "yaml")
+                && OF_OBJECTS.stream().noneMatch(line.given()::contains);
+    }
+
+    private static boolean hasOutput(CommandLine line, String format) {
+        return line.declares("--output") && line.text("--output").equalsIgnoreCase(format);
     }
 
     /// @throws TerminalFailure to end with its message
     abstract void run(SelectedKeys keys) throws InterruptedException;
 
-    final void connectAndRun() throws InterruptedException {
-        var endpoints =
-                new EndpointOptions(
-                        line,
-                        new ClusterOptions(line)
-                                .namedDirectory(terminal)
-                                .map(KeyCommand::addresses));
-        try (LemeClient client = endpoints.connect(terminal, REQUEST_TIMEOUT)) {
-            if (!endpoints.namesStore(terminal)) {
-                requireDefaultStore(client.maintenance());
-            }
+    /// After [#run] has returned.
+    int exitCode() {
+        return 0;
+    }
+
+    /// @return the exit code
+    final int connectAndRun() throws InterruptedException {
+        runOn(choice().connect(true));
+        return exitCode();
+    }
+
+    /// Runs only if the key exists or has a history, and is silent otherwise.
+    final boolean runIfKeyIsKnown() throws InterruptedException {
+        Server server;
+        try {
+            server = choice().connect(false);
+        } catch (TerminalFailure _) {
+            return false;
+        }
+        if (!new SelectedKeys(server.client(), range()).areKnown()) {
+            server.client().close();
+            return false;
+        }
+        runOn(server);
+        return true;
+    }
+
+    private KeyServerChoice choice() {
+        return new KeyServerChoice(line, terminal, key, range());
+    }
+
+    private KeyRange range() {
+        return isPrefix ? KeyRange.prefix(key) : KeyRange.single(key);
+    }
+
+    private void runOn(Server server) throws InterruptedException {
+        throughGateway = server.isGateway();
+        try (LemeClient client = server.client()) {
             warnIfBehind(client);
-            run(new SelectedKeys(client, isPrefix ? KeyRange.prefix(key) : KeyRange.single(key)));
+            run(new SelectedKeys(client, range()));
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.UNIMPLEMENTED) {
-                throw new TerminalFailure(
-                        "the store has no History service: it is etcd, or an older release",
-                        "Follow it with 'leme store --follow', and query the follower.");
+                throw throughGateway
+                        ? new TerminalFailure(
+                                "the server has no keys, or no history of them: " + failure.text())
+                        : new TerminalFailure(
+                                "the store has no History service: it is etcd, or an older release",
+                                "Follow it with 'leme store --follow', and query the follower.");
             }
-            throw new TerminalFailure(failure.text(), advice(failure));
+            boolean lacksRight = throughGateway && failure.code() == ErrorCode.PERMISSION_DENIED;
+            throw new TerminalFailure(
+                    failure.text(),
+                    lacksRight
+                            ? "Keys need RBAC's rights on keys.kv.leme.io in the namespace."
+                            : advice(failure));
         }
     }
 
     /// Warns once for each time that a follower falls behind, because its history and serializable
     /// reads do not ask the source.
     final void warnIfBehind(LemeClient client) {
+        if (throughGateway) {
+            return;
+        }
         try {
             FollowProgress progress = client.maintenance().followProgress();
             if (progress.isBehind() && !wasBehind) {
@@ -132,44 +185,10 @@ abstract class KeyCommand {
         }
     }
 
-    private static UpAddresses addresses(UpDataDirectory data) {
-        return UpAddresses.of(data)
-                .orElseThrow(() ->
-                        new TerminalFailure(data.root() + " is not a data directory of 'leme up'"));
-    }
-
-    /// Fails without retries, because the user may have meant no store at all.
-    private void requireDefaultStore(Maintenance store) {
-        try {
-            store.status(store.endpoints().getFirst());
-        } catch (StoreException failure) {
-            if (failure.family() == ErrorFamily.NOT_NOW) {
-                throw new TerminalFailure(
-                        failure.text(),
-                        "Start 'leme store', name a store with --endpoints, or that of "
-                                + "'leme up' with --data-dir."
-                                + (line.declares("--kubeconfig")
-                                        ? " Objects need a kubeconfig."
-                                        : ""));
-            }
-        }
-    }
-
     /// What to do after a failed call; may be empty.
     String advice(StoreException failure) {
         return failure.is(ErrorReason.PERMISSION_DENIED)
                 ? "You need a role that may read " + subject() + "."
-                : "";
-    }
-
-    /// The [#advice] of a command that only writes.
-    static String adviceAfterWrite(StoreException failure) {
-        if (failure.family() == ErrorFamily.UNKNOWN_OUTCOME) {
-            return "The write may have taken effect: check with 'leme get'.";
-        }
-        return failure.code() == ErrorCode.PERMISSION_DENIED
-                ? "Behind a gateway, write objects with kubectl; elsewhere, you need a "
-                        + "role that may write."
                 : "";
     }
 

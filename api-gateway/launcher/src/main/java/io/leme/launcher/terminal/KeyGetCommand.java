@@ -15,8 +15,9 @@ import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Terminal;
 import java.util.List;
+import java.util.Optional;
 
-/// `leme get KEY`: keys as they were at a moment.
+/// `leme kv get`, `leme kv list` and `leme get KEY`: keys as they are, or were at a moment.
 final class KeyGetCommand extends KeyCommand {
     /// A table is printed in parts, so that it need not fit into memory.
     private static final int MAX_ALIGNED_BYTES = 1 << 20;
@@ -35,26 +36,45 @@ final class KeyGetCommand extends KeyCommand {
     private boolean found;
 
     KeyGetCommand(CommandLine line, Terminal terminal) {
-        super(line, terminal);
-        if (format == Format.RAW && line.isOn("--prefix")) {
-            throw new UsageException("-o raw prints one value: use -o json with --prefix");
+        super(
+                line,
+                terminal,
+                isList(line) && line.operands().isEmpty() ? List.of("") : line.operands(),
+                isPrefix(line));
+        if (format == Format.RAW && isPrefix(line)) {
+            throw new UsageException("-o raw prints one value: use -o json for a prefix");
         }
+    }
+
+    private static boolean isList(CommandLine line) {
+        return line.command().name().equals("kv list");
+    }
+
+    private static boolean isPrefix(CommandLine line) {
+        return isList(line) || (line.declares("--prefix") && line.isOn("--prefix"));
     }
 
     @Override
     void run(SelectedKeys keys) {
-        Moment moment = at(keys);
-        keys.readAt(moment.revision(), this::print);
+        // `leme get` reads the newest state that a member has, because a follower may have lost its
+        // source.
+        boolean isKv = !line.declares("--keys");
+        Optional<Moment> moment =
+                isKv && line.text("--at").equals("now") ? Optional.empty() : Optional.of(at(keys));
+        keys.readAt(moment.map(Moment::revision).orElse(0L), this::print);
         table.print(terminal.out());
         if (found) {
             return;
         }
+        String when = moment.map(each -> " at " + describe(each)).orElse("");
         if (keys.range().isSingle()) {
             throw new TerminalFailure(
-                    subject() + " did not exist at " + describe(moment),
-                    "Use --prefix for all keys that begin with it, or --at for another time.");
+                    isKv ? TerminalFailure.Kind.KEY_ABSENT : TerminalFailure.Kind.FAILED,
+                    subject() + (moment.isEmpty() ? " does not exist" : " did not exist" + when),
+                    "Use %s for all keys that begin with it, or --at for another time."
+                            .formatted(isKv ? "'leme kv list'" : "--prefix"));
         }
-        terminal.note("No keys with " + subject() + " at " + describe(moment) + ".");
+        terminal.note("No keys" + (key.isEmpty() ? "" : " with " + subject()) + when + ".");
     }
 
     /// etcd has no History service, but reads the present and any revision.

@@ -20,7 +20,7 @@ import io.leme.launcher.terminal.text.Terminal;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
-/// `leme watch KEY`: one line for each change. The client's thread prints them, so that a slow
+/// `leme kv watch KEY`: one line for each change. The client's thread prints them, so that a slow
 /// reader holds back the store's stream.
 final class KeyWatchCommand extends KeyCommand implements WatchListener {
     private enum Format {
@@ -98,7 +98,7 @@ final class KeyWatchCommand extends KeyCommand implements WatchListener {
         end.offer(
                 new TerminalFailure(
                         "the revisions before " + compactRevision + " have been compacted",
-                        "Read the keys with 'leme get', or watch with --rev "
+                        "Read the keys with 'leme kv list', or watch with --rev "
                                 + compactRevision
                                 + "."));
     }

@@ -48,7 +48,8 @@ record TargetOptions(List<String> words, String namespace, boolean allNamespaces
         if (slashes
                 ? !words.stream().allMatch(each -> each.matches("[^/,]+/[^/]+"))
                 : words.contains("")) {
-            throw new UsageException("name objects as TYPE/NAME or as TYPE NAME");
+            throw new UsageException(
+                    "name objects as TYPE/NAME or as TYPE NAME, and a key with --keys");
         }
         ResourceTypes types = ResourceTypes.discover(api);
         List<ObjectTarget> targets = new ArrayList<>();

@@ -12,9 +12,7 @@ import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.meta.format.NameRules;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /// Runs a command line, and reports a failure in a line or two.
@@ -23,23 +21,6 @@ public final class TerminalCommands {
 
     /// The code of a process that SIGPIPE has ended.
     private static final int BROKEN_PIPE = 141;
-
-    private static final Map<String, BiFunction<CommandLine, Terminal, KeyCommand>> KEY_COMMANDS =
-            Map.of(
-                    "log",
-                    KeyLogCommand::new,
-                    "get",
-                    KeyGetCommand::new,
-                    "put",
-                    KeyPutCommand::new,
-                    "del",
-                    KeyDeleteCommand::new,
-                    "watch",
-                    KeyWatchCommand::new,
-                    "diff",
-                    KeyDiffCommand::new,
-                    "undo",
-                    KeyUndoCommand::new);
 
     private TerminalCommands() {}
 
@@ -61,23 +42,23 @@ public final class TerminalCommands {
         String typed = line.name(program);
         try {
             Optional<String> help = line.help(program);
-            boolean succeeded = true;
+            int code = 0;
             if (help.isPresent()) {
                 terminal.out().print(help.get());
             } else if (line.command().name().equals("status")) {
-                succeeded = new StatusCommand(line.check(), terminal).run();
+                code = new StatusCommand(line.check(), terminal).run() ? 0 : FAILED;
             } else {
                 checkSharedFlags(line.check(), terminal);
-                execute(line, terminal);
+                code = execute(line, terminal);
             }
             terminal.out().flush();
-            return succeeded ? 0 : FAILED;
+            return code;
         } catch (UsageException wrong) {
             report(terminal, typed + ": " + wrong.getMessage(), "Try: " + typed + " --help");
             return UsageException.EXIT_CODE;
         } catch (TerminalFailure failure) {
             report(terminal, typed + ": " + failure.getMessage(), failure.advice());
-            return FAILED;
+            return failure.kind().exitCode;
         } catch (Output.ClosedException closed) {
             if (closed.isBrokenPipe()) {
                 return BROKEN_PIPE;
@@ -110,14 +91,51 @@ public final class TerminalCommands {
         }
     }
 
-    private static void execute(CommandLine line, Terminal terminal) throws InterruptedException {
-        BiFunction<CommandLine, Terminal, KeyCommand> onKeys =
-                KEY_COMMANDS.get(line.command().name());
-        if (onKeys != null && KeyCommand.isSelected(line, terminal)) {
-            onKeys.apply(line, terminal).connectAndRun();
-        } else {
-            command(line).connectAndRun(terminal);
+    private static int execute(CommandLine line, Terminal terminal) throws InterruptedException {
+        if (KeyCommand.isSelected(line, terminal)) {
+            return keyCommand(line, terminal).connectAndRun();
         }
+        boolean mayBeKey = KeyCommand.mayBeMeant(line);
+        if (mayBeKey
+                && !line.operands().getFirst().matches("[^/]+(/[^/]+)?")
+                && ranOnKnownKey(line, terminal)) {
+            return 0;
+        }
+        ApiCommand onObjects = command(line);
+        try {
+            onObjects.connectAndRun(terminal);
+        } catch (TerminalFailure failure) {
+            boolean isNoType = failure.kind() == TerminalFailure.Kind.UNKNOWN_TYPE;
+            if (!mayBeKey || (!isNoType && onObjects.wasAnswered())) {
+                throw failure;
+            }
+            if (!isNoType || !ranOnKnownKey(line, terminal)) {
+                throw new TerminalFailure(
+                        String.valueOf(failure.getMessage()),
+                        (failure.advice() + " For a key, add --keys or --endpoints.").strip());
+            }
+        }
+        return 0;
+    }
+
+    /// For a line whose operand names no objects. Without a key of that name it is a typing error.
+    private static boolean ranOnKnownKey(CommandLine line, Terminal terminal)
+            throws InterruptedException {
+        return keyCommand(line, terminal).runIfKeyIsKnown();
+    }
+
+    private static KeyCommand keyCommand(CommandLine line, Terminal terminal) {
+        return switch (line.command().name()) {
+            case "kv put", "put" -> new KeyPutCommand(line, terminal);
+            case "kv get", "kv list", "get" -> new KeyGetCommand(line, terminal);
+            case "kv del", "del" -> new KeyDeleteCommand(line, terminal);
+            case "kv watch", "watch" -> new KeyWatchCommand(line, terminal);
+            case "kv lock" -> new KeyLockCommand(line, terminal);
+            case "log" -> new KeyLogCommand(line, terminal);
+            case "diff" -> new KeyDiffCommand(line, terminal);
+            case "undo" -> new KeyUndoCommand(line, terminal);
+            default -> throw new IllegalStateException(line.command().name());
+        };
     }
 
     private static ApiCommand command(CommandLine line) {

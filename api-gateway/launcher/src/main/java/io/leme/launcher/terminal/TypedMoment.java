@@ -35,11 +35,10 @@ final class TypedMoment {
                 .forEach(flag -> names.put(flag, parse(line, flag, () -> fixed)));
         String since = names.getOrDefault("--since", "");
         String until = names.getOrDefault("--until", "");
-        if (since.matches(REVISION) && until.matches(REVISION)
-                ? Long.parseLong(since) > Long.parseLong(until)
-                : isTime(since)
-                        && isTime(until)
-                        && Instant.parse(since).isAfter(Instant.parse(until))) {
+        boolean revisions = since.matches(REVISION) && until.matches(REVISION);
+        boolean times = isTime(since) && isTime(until);
+        if ((revisions && Long.parseLong(since) > Long.parseLong(until))
+                || (times && Instant.parse(since).isAfter(Instant.parse(until)))) {
             throw new UsageException("--since is later than --until");
         }
     }

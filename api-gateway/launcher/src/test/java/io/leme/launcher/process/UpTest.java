@@ -147,7 +147,7 @@ class UpTest {
     private int runEnv() {
         return new CommandRunner(out, out)
                 .run(
-                        new EnvCommand(out),
+                        new EnvCommand(out, Map.of()),
                         CommandLine.parse(GatewayCommands.ENV, List.of("--data-dir=" + data())));
     }
 

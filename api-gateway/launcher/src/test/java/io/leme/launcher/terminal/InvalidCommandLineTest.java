@@ -46,7 +46,18 @@ class InvalidCommandLineTest {
         "get pods -l a=(, invalid selector",
         "get pods --field-selector a, invalid selector",
         "log pods -n Not_One, is not the name of a namespace",
-        "undo --kubeconfig none, name an object"
+        "undo --kubeconfig none, name an object",
+        "kv, a command is required",
+        "kv get, KEY is required",
+        "kv get k --at soon, --at:",
+        "kv list -o raw, prints one value",
+        "kv put k v --ttl 0, is not a positive duration",
+        "kv put k v --ttl soon, is not a duration",
+        "kv put k v --if-revision=-1, is not a revision",
+        "kv put k v --if-revision 2 --if-absent, exclude each other",
+        "kv del k --if-revision 2 --prefix, exclude each other",
+        "kv lock k --timeout=-1s, can not be negative",
+        "kv lock k ls -l, unknown flag -l"
     })
     void ofOneKind(String line, String message) {
         Printed printed = new TestTerminal(folder).run(line);

@@ -333,7 +333,8 @@ class KeyCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "log k --prefix -n shop, -n and --prefix exclude each other",
+        "log k --prefix -A, -A and --prefix exclude each other",
+        "del k --prefix -n shop, -n needs a gateway",
         "get k --user a:b -l app, -l and --user exclude each other",
         "log k --prefix --endpoints=, needs the URL of a member",
         "log k -f --until 1m, exclude each other",

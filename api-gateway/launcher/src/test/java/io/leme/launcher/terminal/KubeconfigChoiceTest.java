@@ -107,7 +107,7 @@ class KubeconfigChoiceTest {
                         environment,
                         folder,
                         Clock.systemUTC());
-        var line = CommandLine.parse(ClientCommands.ALL.getFirst(), List.of(flags)).check();
+        var line = CommandLine.parse(ClientCommands.ALL.get(1), List.of(flags)).check();
         try (var api = new ClusterOptions(line).connect(terminal)) {
             return api.server() + " in " + api.namespace();
         }

@@ -79,7 +79,7 @@ class StatusCommandTest {
                 Files.createDirectory(data.resolve("cluster")).resolve("client-urls"),
                 store.endpoint() + "\n");
 
-        expect("put a b --data-dir leme-data", 1, "database space exceeded");
+        expect("put a b --endpoints " + store.endpoint(), 1, "database space exceeded");
         expect("status", 1, "NOSPACE of test", "pki/operator.crt", "gateway has not started");
     }
 

@@ -33,12 +33,20 @@ public final class ClientTls {
     public static SSLContext trusting(
             Collection<? extends Certificate> authorities, Optional<Identity> identity)
             throws GeneralSecurityException, IOException {
-        ChainVerifier verifier =
-                authorities.isEmpty()
-                        ? SystemAuthorities.verifier()
-                        : new ChainVerifier(
-                                authorities.stream().map(X509Certificate.class::cast).toList());
-        return context(identity, new ChainTrustManager(verifier));
+        List<X509Certificate> trusted =
+                authorities.stream().map(X509Certificate.class::cast).toList();
+        return context(identity, trustManager(Optional.of(trusted)));
+    }
+
+    /// Verifies servers as [#of] does.
+    public static X509ExtendedTrustManager trustManager(
+            Optional<List<X509Certificate>> authorities) {
+        if (authorities.isEmpty()) {
+            return new TrustAll();
+        }
+        List<X509Certificate> trusted = authorities.get();
+        return new ChainTrustManager(
+                trusted.isEmpty() ? SystemAuthorities.verifier() : new ChainVerifier(trusted));
     }
 
     /// Verifies servers as [#trusting] does, with the authorities that a file has at each

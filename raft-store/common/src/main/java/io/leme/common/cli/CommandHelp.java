@@ -46,7 +46,8 @@ final class CommandHelp {
         line("Usage: " + program + " COMMAND [flags]");
         line(command.summary());
         for (CommandTree.Task task : tasks) {
-            List<CommandSpec> listed = task.commands();
+            List<CommandSpec> listed =
+                    task.commands().stream().filter(CommandSpec::isListed).toList();
             if (!all && task.isMinor()) {
                 line(
                         task.title()

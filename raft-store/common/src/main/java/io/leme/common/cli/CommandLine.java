@@ -332,8 +332,14 @@ public final class CommandLine {
 
     /// A duration, or a number of seconds.
     public Duration seconds(String flag) {
-        return GoDuration.parse(text(flag))
-                .orElseGet(() -> Duration.ofNanos((long) (decimal(flag) * 1e9)));
+        return convert(
+                flag,
+                text ->
+                        GoDuration.parse(text)
+                                .orElseGet(() ->
+                                        Duration.ofNanos((long) (Double.parseDouble(text) * 1e9))),
+                "is not a duration",
+                Duration.ZERO);
     }
 
     /// The constant with the name of the value, in any case and with `-` for `_`.

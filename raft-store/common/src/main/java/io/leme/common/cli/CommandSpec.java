@@ -65,8 +65,12 @@ public record CommandSpec(
                 .toList();
     }
 
+    boolean isListed() {
+        return !summary.isEmpty();
+    }
+
     List<CommandSpec> visibleSubcommands() {
-        return subcommands.stream().filter(each -> !each.summary.isEmpty()).toList();
+        return subcommands.stream().filter(CommandSpec::isListed).toList();
     }
 
     /// This command and all visible commands below it.

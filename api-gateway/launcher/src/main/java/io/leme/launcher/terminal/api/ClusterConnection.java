@@ -50,6 +50,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final Set<String> warnings = new HashSet<>();
     private ClientKubeconfig.Connection connection;
     private HttpClient client;
+    private boolean hasAnswered;
 
     ClusterConnection(
             ClientKubeconfig config, Map<String, List<String>> headers, Terminal terminal) {
@@ -68,6 +69,11 @@ public final class ClusterConnection implements AutoCloseable {
     /// That of the context, or `default`.
     public String namespace() {
         return config.namespace().isEmpty() ? "default" : config.namespace();
+    }
+
+    /// Whether a request has succeeded.
+    public boolean hasAnswered() {
+        return hasAnswered;
     }
 
     public ObjectNode get(ApiPath path) {
@@ -211,6 +217,7 @@ public final class ClusterConnection implements AutoCloseable {
             throw new TerminalFailure(server() + " probably expects TLS: use https://");
         }
         if (code / 100 == 2) {
+            hasAnswered = true;
             return body.orElseThrow(() ->
                     new TerminalFailure(
                             server() + " has answered with something other than a JSON object"));

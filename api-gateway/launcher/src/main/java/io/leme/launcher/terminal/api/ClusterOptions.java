@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal.api;
 
+import io.leme.client.LemeClient;
 import io.leme.common.cli.CommandLine;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
@@ -8,10 +9,12 @@ import io.leme.launcher.terminal.text.Terminal;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// kubectl's flags that select the server and the user.
@@ -20,23 +23,72 @@ public record ClusterOptions(CommandLine line) {
 
     /// @throws TerminalFailure if there is no usable kubeconfig
     public ClusterConnection connect(Terminal terminal) {
+        return read(
+                terminal,
+                config -> {
+                    Map<String, List<String>> headers = impersonation(config);
+                    headers.put("User-Agent", List.of(userAgent(line)));
+                    return new ClusterConnection(config, headers, terminal);
+                });
+    }
+
+    /// Connects to the keys of the namespace that `--namespace` or the context names. Without one,
+    /// the gateway takes that of the credentials.
+    ///
+    /// @throws TerminalFailure if there is no usable kubeconfig
+    public LemeClient connectToKeys(Terminal terminal, Duration requestTimeout) {
+        return read(
+                terminal,
+                config -> {
+                    Map<String, List<String>> headers = impersonation(config);
+                    line.optional("--namespace")
+                            .or(() ->
+                                    Optional.of(config.namespace()).filter(name -> !name.isEmpty()))
+                            .ifPresent(name ->
+                                    headers.put(GatewayKeys.NAMESPACE_HEADER, List.of(name)));
+                    return GatewayKeys.connect(
+                            LemeClient.builder()
+                                    .requestTimeout(requestTimeout)
+                                    .userAgent(userAgent(line)),
+                            config,
+                            headers,
+                            terminal);
+                });
+    }
+
+    /// Names the client in the history and in `managedFields`.
+    public static String userAgent(CommandLine line) {
+        return "leme-" + line.command().name().replace("kv ", "");
+    }
+
+    /// Whether the kubeconfig is usable, and calls its cluster as `leme up` does.
+    public boolean namesLeme(Terminal terminal) {
         try {
-            var config = ClientKubeconfig.read(files(terminal), line.text("--context"));
-            Map<String, List<String>> headers = new LinkedHashMap<>(config.impersonation());
-            line.optional("--as").ifPresent(user -> headers.put("Impersonate-User", List.of(user)));
-            if (line.isGiven("--as-group")) {
-                headers.put("Impersonate-Group", line.all("--as-group"));
-            }
-            if (!headers.isEmpty() && !headers.containsKey("Impersonate-User")) {
-                line.need("--as", "--as-group");
-                throw new TerminalFailure("a kubeconfig's as-groups need its as");
-            }
-            // Names the client in the history and in `managedFields`.
-            headers.put("User-Agent", List.of("leme-" + line.command().name()));
-            return new ClusterConnection(config, headers, terminal);
+            return read(terminal, ClientKubeconfig::clusterName).equals("leme");
+        } catch (TerminalFailure _) {
+            return false;
+        }
+    }
+
+    private <T> T read(Terminal terminal, Function<ClientKubeconfig, T> reader) {
+        try {
+            return reader.apply(ClientKubeconfig.read(files(terminal), line.text("--context")));
         } catch (ConfigFileException unusable) {
             throw new TerminalFailure("the kubeconfig " + unusable.getMessage());
         }
+    }
+
+    private Map<String, List<String>> impersonation(ClientKubeconfig config) {
+        Map<String, List<String>> headers = new LinkedHashMap<>(config.impersonation());
+        line.optional("--as").ifPresent(user -> headers.put("Impersonate-User", List.of(user)));
+        if (line.isGiven("--as-group")) {
+            headers.put("Impersonate-Group", line.all("--as-group"));
+        }
+        if (!headers.isEmpty() && !headers.containsKey("Impersonate-User")) {
+            line.need("--as", "--as-group");
+            throw new TerminalFailure("a kubeconfig's as-groups need its as");
+        }
+        return headers;
     }
 
     /// Whether a flag, a variable or a default file supplies a kubeconfig.

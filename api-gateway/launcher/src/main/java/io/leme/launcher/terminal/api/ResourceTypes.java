@@ -67,8 +67,9 @@ public final class ResourceTypes {
                 .forEach(each -> category.putIfAbsent(each.resource().groupResource(), each));
         if (category.isEmpty()) {
             throw new TerminalFailure(
+                    TerminalFailure.Kind.UNKNOWN_TYPE,
                     "the server doesn't have a resource type " + GoText.quoted(typed),
-                    "'kubectl api-resources' lists the types. For a key, add --endpoints.");
+                    "'kubectl api-resources' lists the types.");
         }
         return List.copyOf(category.values());
     }

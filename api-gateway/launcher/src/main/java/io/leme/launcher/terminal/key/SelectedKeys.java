@@ -42,6 +42,19 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
         return client.kv().range(range, RangeOptions.standard().withLimit(1)).revision();
     }
 
+    /// Whether one of the keys exists or has a history. False if that can't be found out.
+    public boolean areKnown() {
+        try {
+            return client.kv()
+                            .range(range, RangeOptions.standard().withLimit(1))
+                            .first()
+                            .isPresent()
+                    || read(changes().newestFirst().keysOnly().limit(1)).findAny().isPresent();
+        } catch (StoreException _) {
+            return false;
+        }
+    }
+
     /// @param moment `now`, `oldest`, a revision, or a time in RFC 3339
     /// @return empty if it is compacted, or before the first revision that has a time
     /// @throws TerminalFailure for a time at which a follower was behind its source
@@ -100,7 +113,7 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
                 .flatMap(page -> page.orElseThrow().changes().stream());
     }
 
-    /// Passes on the keys of a revision in their order.
+    /// Passes on the keys of a revision in their order. Revision 0 is the present.
     public void readAt(long revision, Consumer<KeyValue> reader) {
         var keys = new Pages(this, revision);
         while (keys.peek() != null) {
@@ -134,14 +147,15 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
     /// A range has no limit in bytes, so the size of each page follows from the one before.
     private static final class Pages {
         private final LemeClient client;
-        private final RangeOptions options;
         private final Deque<KeyValue> page = new ArrayDeque<>();
+        private RangeOptions options;
         private @Nullable KeyRange rest;
         private long limit = FIRST_PAGE_KEYS;
 
         Pages(SelectedKeys keys, long revision) {
             this.client = keys.client;
-            this.options = RangeOptions.standard().withRevision(revision).withSerializable(true);
+            this.options =
+                    RangeOptions.standard().withRevision(revision).withSerializable(revision > 0);
             this.rest = keys.range;
         }
 
@@ -160,6 +174,9 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
         private void fetch(KeyRange keys) {
             try {
                 RangeResult result = client.kv().range(keys, options.withLimit(limit));
+                if (options.revision() == 0) {
+                    options = options.withRevision(result.revision());
+                }
                 page.addAll(result.kvs());
                 rest = result.more() ? keys.after(page.getLast().key()) : null;
                 long bytes = page.stream().mapToLong(each -> KeyTransition.bytes(each)).sum();

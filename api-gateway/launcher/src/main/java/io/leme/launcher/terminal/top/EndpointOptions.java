@@ -8,6 +8,9 @@ import io.leme.client.config.TlsMaterial;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.gateway.history.store.MetricsReader;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.terminal.api.ClusterOptions;
+import io.leme.launcher.terminal.api.GatewayKeys;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.api.UpAddresses;
 import io.leme.launcher.terminal.text.Terminal;
@@ -84,6 +87,21 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
         return value("--endpoints", terminal).isPresent();
     }
 
+    /// The data directory of `leme up` whose store the variables name, as `leme env` sets them.
+    public Optional<UpDataDirectory> directoryOfVariables(Terminal terminal) {
+        Optional<Path> certificate = file("--cert", terminal);
+        return certificate
+                .map(file -> new UpDataDirectory(file.resolve("../..").normalize()))
+                .filter(data ->
+                        !isGiven() && certificate.get().equals(data.keys().resolve("admin.crt")))
+                .flatMap(UpAddresses::of)
+                .filter(saved ->
+                        value("--endpoints", terminal)
+                                .filter(urls -> (saved.store() + ",").startsWith(urls + ","))
+                                .isPresent())
+                .map(UpAddresses::data);
+    }
+
     /// @throws TerminalFailure if an option is unusable
     public LemeClient connect(Terminal terminal) {
         return connect(terminal, REQUEST_TIMEOUT);
@@ -119,8 +137,11 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
                 LemeClient.builder()
                         .policy(EndpointPolicy.STICKY)
                         .requestTimeout(requestTimeout)
-                        .userAgent("leme-" + line.command().name());
+                        .userAgent(ClusterOptions.userAgent(line));
         tls(terminal).ifPresent(builder::tls);
+        if (line.declares("--namespace")) {
+            line.optional("--namespace").map(GatewayKeys::inNamespace).ifPresent(builder::observer);
+        }
         value("--user", terminal).ifPresent(name -> logIn(builder, name, terminal));
         return urls -> {
             try {
@@ -171,7 +192,8 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
                 .map(String::new)
                 .orElseThrow(() ->
                         new UsageException(
-                                "--user has no password; give it with --password or ETCDCTL_PASSWORD"));
+                                "--user has no password; give it with --password or"
+                                        + " ETCDCTL_PASSWORD"));
     }
 
     private Optional<String> value(String flag, Terminal terminal) {
