@@ -122,6 +122,9 @@ final class UnaryRequest<ReqT, RespT, T> {
         if (oneMember) {
             options = options.withOption(ClusterPin.EXEMPT, true);
         }
+        if (method.getResponseMarshaller() instanceof ResponseLimit<?> limit) {
+            options = options.withMaxInboundMessageSize(limit.maxBytes());
+        }
         ClientCall<ReqT, RespT> call =
                 member.channelFor(Objects.requireNonNull(message))
                         .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);

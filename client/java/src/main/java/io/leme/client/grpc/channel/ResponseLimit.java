@@ -1,0 +1,51 @@
+package io.leme.client.grpc.channel;
+
+import io.grpc.MethodDescriptor;
+import io.leme.client.error.StoreException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Limits the size of a method's responses. A larger one fails its call before it is parsed and, on
+/// a network, before it is received.
+public record ResponseLimit<T>(MethodDescriptor.Marshaller<T> unlimited, int maxBytes)
+        implements MethodDescriptor.Marshaller<T> {
+    /// The words of gRPC's own check, which a store in the same process does not pass.
+    private static final String TEXT = "gRPC message exceeds maximum size ";
+
+    private static final Pattern SIZE = Pattern.compile(TEXT + "\\d+: (\\d+)");
+
+    public static <Q, R> MethodDescriptor<Q, R> of(MethodDescriptor<Q, R> method, int maxBytes) {
+        return method.toBuilder(
+                        method.getRequestMarshaller(),
+                        new ResponseLimit<>(method.getResponseMarshaller(), maxBytes))
+                .build();
+    }
+
+    /// The size of the response, if the call has failed for its limit.
+    public static OptionalLong exceededBy(StoreException failure) {
+        Matcher size = SIZE.matcher(failure.text());
+        return size.find() ? OptionalLong.of(Long.parseLong(size.group(1))) : OptionalLong.empty();
+    }
+
+    @Override
+    public InputStream stream(T value) {
+        return unlimited.stream(value);
+    }
+
+    @Override
+    public T parse(InputStream stream) {
+        try {
+            int bytes = stream.available();
+            if (bytes > maxBytes) {
+                throw new IllegalStateException(TEXT + maxBytes + ": " + bytes);
+            }
+            return unlimited.parse(stream);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
