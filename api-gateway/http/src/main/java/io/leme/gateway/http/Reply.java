@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// An HTTP response.
 public sealed interface Reply {
@@ -122,6 +123,17 @@ public sealed interface Reply {
         /// This source as one that can be polled without blocking; empty if it must block.
         default Optional<NonBlockingSource> nonBlocking() {
             return Optional.empty();
+        }
+
+        /// What waits for a complete reply that is sent instead of the stream, such as that to a
+        /// request for a lock. Unlike a handler, it holds no seat and notices [#stop].
+        default Optional<Supplier<Full>> pendingReply() {
+            return Optional.empty();
+        }
+
+        /// The fields that follow the body, once it has been written.
+        default List<HttpField> trailers() {
+            return List.of();
         }
     }
 

@@ -1,8 +1,10 @@
 package io.leme.gateway.http;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// Attaches an action to the end of a stream or an upgraded connection. The engine stops every
 /// source and closes every session, including those that have ended by themselves.
@@ -59,6 +61,16 @@ public final class ReplyEnd {
         @Override
         public Optional<Reply.NonBlockingSource> nonBlocking() {
             return source.nonBlocking();
+        }
+
+        @Override
+        public Optional<Supplier<Reply.Full>> pendingReply() {
+            return source.pendingReply();
+        }
+
+        @Override
+        public List<HttpField> trailers() {
+            return source.trailers();
         }
 
         @Override

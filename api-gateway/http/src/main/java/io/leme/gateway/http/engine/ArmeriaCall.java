@@ -44,18 +44,23 @@ record ArmeriaCall(
     }
 
     Request request() {
-        String query = context.query();
+        String target = KeyTargets.unwrapped(context.rawPath());
+        String query = target.equals(context.rawPath()) ? context.query() : queryOf(target);
         return new Request(
                 http.method().name(),
-                context.rawPath(),
+                target,
                 // Armeria's own path has lost doubled slashes, and all after a `;` in a segment.
-                RequestPath.decode(context.rawPath()),
+                RequestPath.decode(target),
                 query == null ? Query.EMPTY : Query.parse(query),
                 http.headers()::getAll,
                 this::headerNames,
                 new Credentials(TlsTermination.clientCertificates(context), token()),
                 context.remoteAddress().toString(),
                 body);
+    }
+
+    private static String queryOf(String target) {
+        return target.indexOf('?') < 0 ? "" : target.substring(target.indexOf('?') + 1);
     }
 
     private Set<String> headerNames() {

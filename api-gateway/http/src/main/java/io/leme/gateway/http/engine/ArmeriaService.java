@@ -2,11 +2,14 @@ package io.leme.gateway.http.engine;
 
 import com.linecorp.armeria.common.ExchangeType;
 import com.linecorp.armeria.common.HttpData;
+import com.linecorp.armeria.common.HttpHeaderNames;
+import com.linecorp.armeria.common.HttpHeaders;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpResponseWriter;
 import com.linecorp.armeria.common.HttpStatus;
+import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.RoutingContext;
@@ -15,7 +18,9 @@ import com.linecorp.armeria.server.websocket.WebSocketService;
 import io.leme.gateway.config.ConnectionSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.GrpcProtocol;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.StatusReply;
@@ -34,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +89,15 @@ final class ArmeriaService implements HttpService {
         }
         var call = ArmeriaCall.of(context, request, memory);
         Runnable start = () -> workers.execute(() -> answerOrFail(call));
-        if (call.body().prefetch()) {
+        boolean grpc = isGrpc(request.headers());
+        if (grpc) {
+            call.body().readAhead();
+            if (GrpcProtocol.isStreaming(context.path())) {
+                // The limit holds for each message, not for all that a stream sends in its life.
+                context.setMaxRequestLength(0);
+            }
+        }
+        if (grpc || call.body().prefetch()) {
             // The rest of this read usually contains the body. With the body at hand, the worker
             // does not wait for this event loop.
             context.eventLoop().withoutContext().execute(start);
@@ -106,6 +120,10 @@ final class ArmeriaService implements HttpService {
         return served;
     }
 
+    private static boolean isGrpc(RequestHeaders headers) {
+        return GrpcProtocol.isContentType(headers.get(HttpHeaderNames.CONTENT_TYPE, ""));
+    }
+
     private static boolean isProbe(String path) {
         return PROBES.stream().anyMatch(path::startsWith);
     }
@@ -113,6 +131,9 @@ final class ArmeriaService implements HttpService {
     /// Responses to writes are complete, so that header and body are sent together.
     @Override
     public ExchangeType exchangeType(RoutingContext context) {
+        if (isGrpc(context.headers()) && GrpcProtocol.isStreaming(context.path())) {
+            return ExchangeType.BIDI_STREAMING;
+        }
         return switch (context.method()) {
             case POST, PUT, PATCH -> ExchangeType.REQUEST_STREAMING;
             default -> ExchangeType.BIDI_STREAMING;
@@ -188,8 +209,7 @@ final class ArmeriaService implements HttpService {
                 yield SENT;
             }
             case Reply.Full full -> {
-                call.response()
-                        .complete(HttpResponse.of(headers(reply), HttpData.wrap(full.body())));
+                call.response().complete(response(full));
                 yield full.body().length > SMALL_RESPONSE_BYTES
                         ? call.whenSent(full.bytesWhileSent())
                         : SENT;
@@ -216,6 +236,11 @@ final class ArmeriaService implements HttpService {
     /// The memory of an open watch is accounted for by its cache.
     private void answerStream(ArmeriaCall call, Reply.Stream stream) {
         call.memory().settle(0);
+        Optional<Supplier<Reply.Full>> pending = stream.source().pendingReply();
+        if (pending.isPresent()) {
+            answerPending(call, stream, pending.get());
+            return;
+        }
         if (WebSocketStreams.isUpgrade(call.http())) {
             call.response().complete(webSockets.open(call.context(), call.http(), stream.source()));
             return;
@@ -225,6 +250,23 @@ final class ArmeriaService implements HttpService {
                 .ifPresentOrElse(
                         nonBlocking -> sendBatched(stream, nonBlocking, call),
                         () -> send(stream, stream.source(), call));
+    }
+
+    private void answerPending(
+            ArmeriaCall call, Reply.Stream stream, Supplier<Reply.Full> pending) {
+        Reply.Source source = stream.source();
+        var _ = call.context().log().whenComplete().thenRun(source::stop);
+        drain.opened(source);
+        try {
+            Reply.Full reply = pending.get();
+            for (HttpField field : stream.fields()) {
+                reply = reply.with(field.name(), field.value());
+            }
+            call.response().complete(response(reply));
+        } finally {
+            drain.closed(source);
+            source.stop();
+        }
     }
 
     private void send(Reply reply, Reply.Source source, ArmeriaCall call) {
@@ -237,6 +279,9 @@ final class ArmeriaService implements HttpService {
                 new ResponseBodySink(
                         writer, chunked ? Optional.of(call.memory()) : Optional.empty());
         if (chunked ? run(source, sink) : runUntilStopped(source, sink)) {
+            if (!source.trailers().isEmpty()) {
+                boolean _ = writer.tryWrite(trailers(source.trailers()));
+            }
             writer.close();
         } else {
             writer.close(new IOException("the body could not be written to its end"));
@@ -299,8 +344,27 @@ final class ArmeriaService implements HttpService {
 
     private static ResponseHeaders headers(Reply reply) {
         var headers = ResponseHeaders.builder(reply.code());
-        reply.fields().forEach(field -> headers.add(field.name(), field.value()));
+        for (HttpField field : reply.fields()) {
+            if (!GrpcProtocol.isTrailer(field)) {
+                headers.add(field.name(), field.value());
+            }
+        }
         return headers.build();
+    }
+
+    private static HttpHeaders trailers(List<HttpField> fields) {
+        var trailers = HttpHeaders.builder();
+        for (HttpField field : fields) {
+            if (GrpcProtocol.isTrailer(field)) {
+                trailers.add(field.name(), field.value());
+            }
+        }
+        return trailers.build();
+    }
+
+    private static HttpResponse response(Reply.Full reply) {
+        return HttpResponse.of(
+                headers(reply), HttpData.wrap(reply.body()), trailers(reply.fields()));
     }
 
     /// Joins messages and writes them into a response body.

@@ -5,6 +5,7 @@ import com.linecorp.armeria.common.ContentTooLargeException;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.HttpRequest;
+import io.leme.gateway.http.BodyStream;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -14,7 +15,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
@@ -23,7 +23,7 @@ import org.reactivestreams.Subscription;
 /// read.
 ///
 /// Threads: the event loop may prefetch a small body, before the worker starts.
-final class RequestBodyReader implements Supplier<byte[]> {
+final class RequestBodyReader implements BodyStream {
     static final String TOO_LARGE =
             "Request entity too large: limit is " + ArmeriaServer.MAX_BODY_BYTES;
 
@@ -34,6 +34,7 @@ final class RequestBodyReader implements Supplier<byte[]> {
     private final Reservation memory;
     private @Nullable CompletableFuture<AggregatedHttpRequest> prefetched;
     private byte @Nullable [] body;
+    private @Nullable BodyParts parts;
 
     RequestBodyReader(HttpRequest request, Reservation memory) {
         this.request = request;
@@ -49,6 +50,27 @@ final class RequestBodyReader implements Supplier<byte[]> {
             prefetched = request.aggregate();
         }
         return prefetched != null;
+    }
+
+    /// Lets the first parts of a body without a length arrive, which flow control has admitted.
+    void readAhead() {
+        var _ = parts();
+    }
+
+    private BodyParts parts() {
+        if (parts == null) {
+            parts = BodyParts.of(request);
+        }
+        return parts;
+    }
+
+    @Override
+    public byte @Nullable [] nextPart() throws InterruptedException {
+        try {
+            return parts().next();
+        } catch (ExecutionException e) {
+            throw ApiErrors.badRequest("the request's body did not arrive: " + e.getCause());
+        }
     }
 
     @Override
@@ -95,11 +117,11 @@ final class RequestBodyReader implements Supplier<byte[]> {
             return new byte[0];
         }
         long announced = request.headers().contentLength();
-        var parts = BodyParts.of(request);
+        BodyParts source = parts();
         byte[] bytes = {};
         int size = 0;
         memory.awaitClient();
-        for (byte[] part = parts.next(); part != null; part = parts.next()) {
+        for (byte[] part = source.next(); part != null; part = source.next()) {
             int end = size + part.length;
             if (Math.max(end, announced) <= ArmeriaServer.MAX_BODY_BYTES) {
                 if (end > bytes.length) {
@@ -143,6 +165,7 @@ final class RequestBodyReader implements Supplier<byte[]> {
         private final BlockingQueue<Optional<byte[]>> parts = new LinkedBlockingQueue<>();
 
         private volatile @Nullable Throwable failure;
+        private volatile boolean complete;
 
         private BodyParts() {}
 
@@ -158,7 +181,9 @@ final class RequestBodyReader implements Supplier<byte[]> {
             if (failure != null) {
                 throw new ExecutionException(failure);
             }
-            subscription.get().request(1);
+            if (!complete) {
+                subscription.get().request(1);
+            }
             return part.orElse(null);
         }
 
@@ -181,6 +206,7 @@ final class RequestBodyReader implements Supplier<byte[]> {
 
         @Override
         public void onComplete() {
+            complete = true;
             parts.add(Optional.empty());
         }
     }

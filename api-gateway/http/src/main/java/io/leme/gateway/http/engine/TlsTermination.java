@@ -66,7 +66,8 @@ final class TlsTermination {
                 handler(pipeline.channel()),
                 new HandshakeFailureHandler(),
                 new FlushConsolidationHandler(
-                        FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+                        FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true),
+                new KeyTargets());
     }
 
     private ChannelHandler handler(Channel channel) {

@@ -65,11 +65,7 @@ public final class HandlerChain {
             filters.add(new AuditFilter(parts.trail())::handle);
         }
         filters.add(parts.deadlines());
-        filters.add(
-                new RuleFreshnessFilter(
-                        parts.rules(),
-                        new AuthenticationFilter(parts.authenticator()),
-                        RuleFreshnessFilter.STANDARD_WAIT));
+        filters.add(authentication(parts));
         if (parts.trail().isEnabled()) {
             filters.add(AuditFilter::receive);
         }
@@ -90,6 +86,16 @@ public final class HandlerChain {
             RequestInterceptor authentication,
             Parts parts,
             ProtobufWriter writer) {
+        return withAudit(handler, intercepting(authentication), parts, writer);
+    }
+
+    /// The chain around a handler that every authenticated user may call.
+    public static Handler authenticated(Handler handler, Parts parts, ProtobufWriter writer) {
+        return withAudit(handler, authentication(parts), parts, writer);
+    }
+
+    private static Handler withAudit(
+            Handler handler, Filter authentication, Parts parts, ProtobufWriter writer) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new AuditIdFilter(parts.clock())::handle);
         filters.add(new ErrorFilter(writer));
@@ -98,9 +104,27 @@ public final class HandlerChain {
             filters.add(new AuditFilter(parts.trail())::handle);
         }
         filters.add(parts.deadlines());
-        filters.add(intercepting(authentication));
+        filters.add(authentication);
         filters.add(AuditFilter::receive);
         return Filter.chain(filters, handler);
+    }
+
+    /// The filters that decide about access, for a request that has passed them and is still open.
+    /// They throw if the credentials have expired or a permission has been revoked since.
+    public static Handler recheck(Handler handler, Parts parts, Features features) {
+        return Filter.chain(
+                List.of(
+                        authentication(parts),
+                        new ImpersonationFilter(parts.authorizer(), features),
+                        new AuthorizationFilter(parts.authorizer())),
+                handler);
+    }
+
+    private static Filter authentication(Parts parts) {
+        return new RuleFreshnessFilter(
+                parts.rules(),
+                new AuthenticationFilter(parts.authenticator()),
+                RuleFreshnessFilter.STANDARD_WAIT);
     }
 
     private static Filter intercepting(RequestInterceptor interceptor) {
@@ -121,8 +145,11 @@ public final class HandlerChain {
     }
 
     /// Parses the request's path and method into a [RequestInfo], before the caller is
-    /// authenticated.
+    /// authenticated. A request for keys has been parsed before it enters the chain.
     static Reply parse(Exchange exchange, Handler next) {
+        if (exchange.findInfo().isPresent()) {
+            return next.handle(exchange);
+        }
         Request request = exchange.request();
         exchange.setInfo(
                 RequestInfoParser.parse(request.method(), request.path(), request.query()));

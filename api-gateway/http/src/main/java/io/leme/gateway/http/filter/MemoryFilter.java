@@ -30,6 +30,11 @@ final class MemoryFilter implements Filter {
         if (exchange.info() instanceof RequestInfo.OfResource) {
             memory.charge(REQUEST_BYTES);
         }
+        if (exchange.info().payload() != RequestInfo.Payload.OBJECTS
+                && !exchange.info().isReading()) {
+            // A write of keys charges for its own copies, because its body is not parsed.
+            return next.handle(exchange);
+        }
         return exchange.info().isReading() || exchange.info().isConnect()
                 ? charged(next.handle(exchange), memory)
                 : write(exchange, next, memory);

@@ -15,7 +15,11 @@ public sealed interface RequestInfo {
 
     /// Whether the response may last as long as the client stays connected.
     default boolean isLongRunning() {
-        return verb().equals("watch") || isConnect();
+        return verb().equals("watch") || isConnect() || payload() == Payload.WAITING_KEYS;
+    }
+
+    default Payload payload() {
+        return this instanceof OfResource resource ? resource.shape().payload() : Payload.OBJECTS;
     }
 
     /// Whether the subresource is one that a kubelet or a pod answers.
@@ -66,7 +70,23 @@ public sealed interface RequestInfo {
     /// @param verbInPath whether the verb precedes the rest, as in `/api/v1/watch/pods`
     /// @param belowNamespace whether `namespaces/NAMESPACE/` precedes the resource
     /// @param segments from the resource on; doubled slashes leave empty ones
-    record Shape(boolean verbInPath, boolean belowNamespace, List<String> segments) {}
+    record Shape(
+            boolean verbInPath, boolean belowNamespace, List<String> segments, Payload payload) {
+        public Shape(boolean verbInPath, boolean belowNamespace, List<String> segments) {
+            this(verbInPath, belowNamespace, segments, Payload.OBJECTS);
+        }
+    }
+
+    /// What a request carries.
+    enum Payload {
+        OBJECTS,
+
+        /// The keys of an application, whose values are never parsed.
+        KEYS,
+
+        /// Like [#KEYS], in a request that stays open, such as one that waits for a lock.
+        WAITING_KEYS
+    }
 
     /// A request for another path: discovery, health or version.
     record OfPath(String path, String verb) implements RequestInfo {}

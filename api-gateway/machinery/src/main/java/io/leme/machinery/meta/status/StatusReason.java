@@ -11,6 +11,7 @@ public enum StatusReason {
     ALREADY_EXISTS("AlreadyExists", 409),
     CONFLICT("Conflict", 409),
     EXPIRED("Expired", 410),
+    PRECONDITION_FAILED("PreconditionFailed", 412),
     REQUEST_ENTITY_TOO_LARGE("RequestEntityTooLarge", 413),
     UNSUPPORTED_MEDIA_TYPE("UnsupportedMediaType", 415),
     INVALID("Invalid", 422),
