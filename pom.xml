@@ -45,6 +45,7 @@
     <module>api-gateway/admission</module>
     <module>api-gateway/http</module>
     <module>api-gateway/history</module>
+    <module>api-gateway/keys</module>
     <module>api-gateway/server</module>
     <module>api-gateway/controllers</module>
     <module>api-gateway/simulation</module>

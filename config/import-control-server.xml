@@ -187,6 +187,23 @@
     </subpackage>
   </subpackage>
 
+  <!-- Applications' keys, which know namespaces and the store's client, but no kinds. -->
+  <subpackage name="keys">
+    <allow pkg="com.google.protobuf"/>
+    <allow class="io.grpc.MethodDescriptor"/>
+    <allow pkg="io.leme.client"/>
+    <allow pkg="io.leme.wire"/>
+    <allow pkg="io.leme.gateway.keys"/>
+    <allow class="io.leme.gateway.admission.pod.ResourceAmounts"/>
+    <allow pkg="io.leme.gateway.authn"/>
+    <allow pkg="io.leme.gateway.authz" exact-match="true"/>
+    <allow pkg="io.leme.gateway.http" exact-match="true"/>
+    <allow pkg="io.leme.gateway.http.request"/>
+    <allow class="io.leme.gateway.http.filter.AuthorizationFilter"/>
+    <allow pkg="io.leme.gateway.registry"/>
+    <allow class="io.leme.gateway.storage.WriteAuthor"/>
+  </subpackage>
+
   <!-- SubjectAccessReviews and the like, which answer a question instead of storing an object. -->
   <subpackage name="review">
     <disallow pkg="io.leme.gateway.storage.etcd"/>

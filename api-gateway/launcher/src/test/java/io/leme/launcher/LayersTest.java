@@ -22,6 +22,9 @@ final class LayersTest {
     /// Calls the plugins of key services, by gRPC on Netty.
     private static final String KMS = "io.leme.gateway.encryption.kms";
 
+    /// Serves etcd's API, and passes its messages to the client.
+    private static final String KEYS = "io.leme.gateway.keys..";
+
     /// Calls webhooks and other servers, on Netty.
     private static final String OUTBOUND = "io.leme.gateway.outbound";
 
@@ -81,7 +84,7 @@ final class LayersTest {
     void theStoreIsReachedThroughTheClientAlone() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(KMS)
+                .resideOutsideOfPackages(KMS, KEYS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.leme.wire..", "io.grpc..")

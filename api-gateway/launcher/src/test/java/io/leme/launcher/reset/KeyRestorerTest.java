@@ -35,7 +35,12 @@ class KeyRestorerTest {
     private final Kv kv = store.client().kv();
     private final String prefix = "/" + UUID.randomUUID();
     private final KeyRestorer keys =
-            new KeyRestorer(store.client(), prefix, Duration.ofHours(1), System::nanoTime);
+            new KeyRestorer(
+                    store.client(),
+                    prefix,
+                    "/kv" + prefix + "/",
+                    Duration.ofHours(1),
+                    System::nanoTime);
     private final AtomicLong bytes = new AtomicLong();
 
     @BeforeAll
@@ -57,7 +62,7 @@ class KeyRestorerTest {
                 eventually(() -> journal.size() == 141);
                 kv.compact(keys.revision(), true);
 
-                assertThat(keys.restore(journal).keys()).isEqualTo(141);
+                assertThat(keys.restore(journal, (_, _) -> {}).keys()).isEqualTo(141);
 
                 assertThat(all().equals(saved)).isTrue();
                 eventually(() -> bytes.get() == 0);
@@ -72,7 +77,7 @@ class KeyRestorerTest {
         try (KeyJournal journal = save(Long.MAX_VALUE)) {
             store.client().leases().revoke(lease);
 
-            keys.restore(journal);
+            keys.restore(journal, (_, _) -> {});
 
             assertThat(kv.get(key("/events/a")).first().orElseThrow().lease()).isNotIn(0L, lease);
         }
@@ -85,7 +90,7 @@ class KeyRestorerTest {
             put("/leases/kube-node-lease/a", "new");
             put("/leases/kube-node-lease/b", "new");
 
-            keys.restore(journal);
+            keys.restore(journal, (_, _) -> {});
 
             assertThat(all()).isEqualTo(Map.of(key("/leases/kube-node-lease/a"), utf8("new")));
         }
@@ -98,7 +103,8 @@ class KeyRestorerTest {
             put("/b", "new");
             put("/a", "changed");
 
-            assertThatThrownBy(() -> keys.restore(journal)).hasMessageContaining("more memory");
+            assertThatThrownBy(() -> keys.restore(journal, (_, _) -> {}))
+                    .hasMessageContaining("more memory");
 
             assertThat(all()).containsOnlyKeys(key("/a"), key("/b"));
             assertThat(bytes).hasValue(0);

@@ -25,7 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -95,6 +97,14 @@ public final class ResourceQuotaController implements AutoCloseable {
                         "quota-follower",
                         this::handleQuotas);
         quotas.start();
+    }
+
+    /// Adds resources that are no objects.
+    ///
+    /// @param usage of a namespace, by the names of these resources
+    public void countAlso(Predicate<String> names, Function<String, Map<String, Long>> usage) {
+        reconciler.countAlso(names, usage);
+        namespacesWithQuotas.forEach(this::schedule);
     }
 
     /// The key that is written before a usage in the namespace is lowered.

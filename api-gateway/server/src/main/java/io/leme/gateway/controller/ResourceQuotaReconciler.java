@@ -21,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,12 +50,18 @@ final class ResourceQuotaReconciler {
     /// The resourceVersions of the quotas of each namespace after their last recalculation.
     private final Map<String, Map<NamespacedName, String>> lastVersions = new ConcurrentHashMap<>();
 
+    private volatile BiConsumer<String, QuotaUsageCounter> others = (_, _) -> {};
+
     /// @param clock for the grace periods of deleted pods
     ResourceQuotaReconciler(
             Supplier<ResourceCatalog> catalogs, QuotaFences fences, InstantSource clock) {
         this.fences = fences;
         this.clock = clock;
         this.catalogs = catalogs;
+    }
+
+    void countAlso(Predicate<String> names, Function<String, Map<String, Long>> usage) {
+        others = (namespace, count) -> count.set(names, () -> usage.apply(namespace));
     }
 
     /// The result of a recalculation.
@@ -144,6 +153,7 @@ final class ResourceQuotaReconciler {
 
     /// @return whether every resource could be listed
     private boolean addAll(String namespace, ListOptions options, QuotaUsageCounter count) {
+        others.accept(namespace, count);
         var slice = new TimeSlice();
         boolean complete = true;
         for (Resource resource : catalogs.get().all()) {

@@ -156,6 +156,7 @@ record ControllerStage(
                     new ServiceUpkeep.Server(
                             address.host(services.network().address().family()),
                             settings.serving().advertisedPort().orElse(address.listen().getPort()),
+                            address.url(),
                             storage.connection().client(),
                             storage.caches().uncached(),
                             wallClock,

@@ -21,6 +21,7 @@ import io.leme.gateway.http.probe.HealthHandler;
 import io.leme.gateway.http.probe.MetricsHandler;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.http.resource.ResourceHandler;
+import io.leme.gateway.keys.KeyApi;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.webhook.ConversionWarnings;
@@ -62,7 +63,10 @@ final class GatewayRoutes {
         for (String root : List.of("/api", "/apis", "/openapi", "/metrics")) {
             others.put(root, unavailable);
         }
-        return new Routes(unavailable, others);
+        var routes = new Routes(unavailable, others);
+        // A client of keys would take 404 for a key that does not exist.
+        return exchange ->
+                (KeyApi.isFor(exchange.request()) ? unavailable : routes).handle(exchange);
     }
 
     /// @param keysUri where others get the public keys of service account tokens; empty for here

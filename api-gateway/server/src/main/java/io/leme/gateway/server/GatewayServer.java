@@ -18,6 +18,7 @@ import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.inprocess.ServedApi;
+import io.leme.gateway.keys.KeyApi;
 import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.outbound.EgressSelectorFile;
 import io.leme.gateway.server.snapshot.ClusterSnapshots;
@@ -43,6 +44,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -256,10 +258,11 @@ public final class GatewayServer implements AutoCloseable {
         E extension = closer.add(extend.apply(served));
         api.access().simulation().bind(extension.services(), extension.admission());
         catalog.addComputed(extension.resources());
-        Handler chain = chain(api, flows, metrics, extension);
+        KeyWiring keys = KeyWiring.open(settings, api);
+        Handler chain = chain(api, flows, metrics, extension, keys);
         Optional<ResetParticipant> participant = extension.resetParticipant();
         if (participant.isPresent()) {
-            ClusterSnapshots snapshots = closer.add(snapshots(api, participant.get()));
+            ClusterSnapshots snapshots = closer.add(snapshots(api, participant.get(), keys));
             catalog.addComputed(snapshots.resources(api.context().clock()));
             chain = snapshots.gated(chain);
         }
@@ -273,7 +276,8 @@ public final class GatewayServer implements AutoCloseable {
         return extension;
     }
 
-    private ClusterSnapshots snapshots(ApiWiring api, ResetParticipant participant) {
+    private ClusterSnapshots snapshots(
+            ApiWiring api, ResetParticipant participant, KeyWiring keys) {
         StorageStage storage = api.storage();
         return new ClusterSnapshots(
                 settings,
@@ -282,6 +286,7 @@ public final class GatewayServer implements AutoCloseable {
                 api.context().gate(),
                 memory,
                 participant,
+                keys.api().reset(),
                 NANO_TIME);
     }
 
@@ -291,7 +296,11 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private Handler chain(
-            ApiWiring api, FlowControl flows, RequestMetrics metrics, ApiExtension extension) {
+            ApiWiring api,
+            FlowControl flows,
+            RequestMetrics metrics,
+            ApiExtension extension,
+            KeyWiring keys) {
         RequestLimits limits = settings.serving().limits();
         var deadlines = closer.add(new RequestDeadlineFilter(limits, NANO_TIME));
         var writer = new ProtobufWriter(schemas.builtIn());
@@ -320,15 +329,21 @@ public final class GatewayServer implements AutoCloseable {
                         api.audit(),
                         deadlines,
                         WALL_CLOCK);
-        Handler filtered =
-                HandlerChain.around(
+        UnaryOperator<Handler> filters =
+                handler ->
+                        HandlerChain.around(
+                                handler,
+                                parts,
+                                metrics,
+                                writer,
+                                schemas.features(),
+                                extension.interceptor());
+        Handler objects =
+                filters.apply(
                         programRoutes.beside(
-                                console.map(each -> each.beside(routes)).orElse(routes)),
-                        parts,
-                        metrics,
-                        writer,
-                        schemas.features(),
-                        extension.interceptor());
+                                KeyApi.describedBeside(
+                                        console.map(each -> each.beside(routes)).orElse(routes))));
+        Handler filtered = keys.before(objects, filters, parts, schemas);
         Handler chain =
                 programRoutes.before(
                         filtered, own -> HandlerChain.audited(own, _ -> {}, parts, writer));

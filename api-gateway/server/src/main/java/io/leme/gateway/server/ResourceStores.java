@@ -185,7 +185,11 @@ final class ResourceStores implements ObjectStores {
         }
     }
 
-    private EtcdKeySpace store(List<String> endpoints) {
+    ReadWindow window() {
+        return window;
+    }
+
+    EtcdKeySpace store(List<String> endpoints) {
         return Objects.requireNonNull(stores.get(endpoints));
     }
 

@@ -64,11 +64,13 @@ final class ServiceUpkeep implements AutoCloseable {
     /// This gateway.
     ///
     /// @param address by which nodes and pods reach it; empty when it listens on loopback only
+    /// @param url by which clients reach it
     /// @param client of the main store
     /// @param stores without caches
     record Server(
             Optional<String> address,
             int port,
+            String url,
             LemeClient client,
             ObjectStores stores,
             InstantSource wallClock,
@@ -181,7 +183,7 @@ final class ServiceUpkeep implements AutoCloseable {
         run(
                 "identity-lease",
                 server.address().isPresent() ? INTERVAL : LOCAL_INTERVAL,
-                () -> identity.renew(server.keys().get()));
+                () -> identity.renew(server.keys().get(), server.url()));
         attempt(
                 "key-comparison",
                 () -> identity.mismatches(server.keys().get()).forEach(LOG::warn));

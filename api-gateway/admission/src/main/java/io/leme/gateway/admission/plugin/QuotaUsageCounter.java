@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Counts how much the objects of a namespace use of one quota.
 ///
@@ -54,6 +56,15 @@ public final class QuotaUsageCounter {
             usage(resource, object)
                     .forEach((name, amount) ->
                             used.computeIfPresent(name, (_, before) -> before.add(amount)));
+        }
+    }
+
+    /// Sets the amounts of resources that are no objects.
+    ///
+    /// @param amounts asked only if the quota limits one of the names
+    public void set(Predicate<String> names, Supplier<Map<String, Long>> amounts) {
+        if (used.keySet().stream().anyMatch(names)) {
+            amounts.get().forEach((name, amount) -> used.replace(name, BigDecimal.valueOf(amount)));
         }
     }
 

@@ -33,6 +33,7 @@ public final class KeyJournal implements WatchListener, AutoCloseable {
     private static final long ENTRY_BYTES = 256;
 
     private final Predicate<WatchEvent> ignored;
+    private final Predicate<ByteSequence> keepsLease;
     private final LongPredicate memory;
     private final Map<ByteSequence, Difference> differences = new HashMap<>();
     private @Nullable Watcher watcher;
@@ -56,9 +57,15 @@ public final class KeyJournal implements WatchListener, AutoCloseable {
     }
 
     /// @param ignored the events that begin no difference
+    /// @param keepsLease the keys that differ also if only their lease does
     /// @param memory gets the bytes by which the journal has grown or shrunk, and says whether it
     ///   may keep that size
-    KeyJournal(long revision, Predicate<WatchEvent> ignored, LongPredicate memory) {
+    KeyJournal(
+            long revision,
+            Predicate<WatchEvent> ignored,
+            Predicate<ByteSequence> keepsLease,
+            LongPredicate memory) {
+        this.keepsLease = keepsLease;
         this.revision = revision;
         this.ignored = ignored;
         this.memory = memory;
@@ -131,7 +138,12 @@ public final class KeyJournal implements WatchListener, AutoCloseable {
             return;
         }
         boolean exists = event.type() == WatchEvent.Type.PUT;
-        boolean same = saved == null ? !exists : exists && saved.value().equals(now.value());
+        boolean same =
+                saved == null
+                        ? !exists
+                        : exists
+                                && saved.value().equals(now.value())
+                                && (saved.lease() == now.lease() || !keepsLease.test(now.key()));
         Difference next =
                 same ? null : new Difference(now.key(), saved, exists ? now.createRevision() : 0);
         differences.compute(now.key(), (_, _) -> next);

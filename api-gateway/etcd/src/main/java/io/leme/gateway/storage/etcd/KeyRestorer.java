@@ -15,8 +15,10 @@ import io.leme.gateway.storage.keyed.StorageFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Opens [KeyJournal]s of the gateway's keys, and writes their saved values back as new revisions.
 /// Values are not decoded, so encrypted ones come back as they were.
@@ -33,7 +35,8 @@ public final class KeyRestorer {
     private static final Duration JOURNAL_WAIT = Duration.ofSeconds(20);
 
     private final LemeClient client;
-    private final KeyRange keys;
+    private final ByteSequence objects;
+    private final ByteSequence applications;
     private final SharedLeases leases;
 
     /// Exists during a restore. Its creation shows when a journal has all earlier changes, and its
@@ -44,10 +47,17 @@ public final class KeyRestorer {
     private final List<ByteSequence> heartbeats;
 
     /// @param prefix of all keys, in the place of `/registry`
-    /// @param ttl of restored keys that had a lease, which may have expired since
-    public KeyRestorer(LemeClient client, String prefix, Duration ttl, LongSupplier nanoTime) {
+    /// @param applications the prefix of the keys of applications, which keep their leases
+    /// @param ttl of restored objects that had a lease, which may have expired since
+    public KeyRestorer(
+            LemeClient client,
+            String prefix,
+            String applications,
+            Duration ttl,
+            LongSupplier nanoTime) {
         this.client = client;
-        this.keys = KeyRange.prefix(ByteSequence.utf8(prefix + "/"));
+        this.objects = ByteSequence.utf8(prefix + "/");
+        this.applications = ByteSequence.utf8(applications);
         this.leases =
                 new SharedLeases(
                         seconds -> client.leases().grant(seconds).id(), nanoTime, ttl, ttl);
@@ -67,15 +77,18 @@ public final class KeyRestorer {
     /// @param memory gets the bytes by which the journal has grown or shrunk, and says whether it
     ///   may keep that size
     public KeyJournal save(long revision, LongPredicate memory) {
-        var journal = new KeyJournal(revision, this::isIgnored, memory);
-        journal.follow(client.watches(), keys);
+        var journal =
+                new KeyJournal(
+                        revision, this::isIgnored, key -> key.startsWith(applications), memory);
+        journal.follow(client.watches(), KeyRange.all());
         return journal;
     }
 
     private boolean isIgnored(WatchEvent event) {
         ByteSequence key = event.kv().key();
         boolean renewal = event.type() == WatchEvent.Type.PUT && !event.isCreate();
-        return key.equals(marker)
+        return !(key.startsWith(objects) || key.startsWith(applications))
+                || key.equals(marker)
                 || key.startsWith(masterLeases)
                 || (renewal && heartbeats.stream().anyMatch(key::startsWith));
     }
@@ -87,7 +100,12 @@ public final class KeyRestorer {
     public record Restored(long revision, int keys) {}
 
     /// Nobody else may write meanwhile. After a failure, another call completes the work.
-    public Restored restore(KeyJournal journal) throws InterruptedException {
+    ///
+    /// @param prepare gets each key of an application that differs, and its saved state if it had
+    ///   one
+    public Restored restore(
+            KeyJournal journal, BiConsumer<ByteSequence, @Nullable KeyValue> prepare)
+            throws InterruptedException {
         long begin = call(() -> client.kv().put(marker, ByteSequence.empty()).revision());
         List<Difference> differences;
         try {
@@ -103,8 +121,16 @@ public final class KeyRestorer {
                 deletes.add(Operation.delete(each.key()));
             }
             KeyValue saved = each.saved();
+            boolean ofApplication = each.key().startsWith(applications);
+            if (ofApplication) {
+                call(() -> {
+                    prepare.accept(each.key(), saved);
+                    return true;
+                });
+            }
             if (saved != null) {
-                long lease = saved.lease() == 0 ? 0 : call(leases::next);
+                long lease =
+                        saved.lease() == 0 || ofApplication ? saved.lease() : call(leases::next);
                 puts.add(
                         Operation.put(
                                 each.key(), saved.value(), PutOptions.standard().withLease(lease)));
@@ -135,6 +161,6 @@ public final class KeyRestorer {
     }
 
     private static long bytes(Operation operation) {
-        return operation instanceof Operation.Put put ? put.value().size() : 0;
+        return operation instanceof Operation.Put put ? put.key().size() + put.value().size() : 0;
     }
 }

@@ -1,14 +1,19 @@
 package io.leme.gateway.controller.apiserver;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.kind.network.allocation.StoreSharing;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.workqueue.IndependentSteps;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +26,10 @@ public final class IdentityLease {
     private static final String NAMESPACE = "kube-system";
     private static final int DURATION_SECONDS = 3600;
     private static final int MAX_LABEL_LENGTH = 63;
+    private static final String URL = "leme.io/url";
+
+    /// A gateway that no other machine reaches renews its lease every ten minutes.
+    private static final Duration LATELY = Duration.ofMinutes(11);
 
     private final Optional<SystemObject> object;
     private final String host;
@@ -48,11 +57,27 @@ public final class IdentityLease {
         return "apiserver-" + hash.toString().replace("-", "");
     }
 
-    public void renew(KeyFingerprints keys) {
+    /// The URLs of the gateways that have renewed their leases lately.
+    public static List<String> urls(ObjectLookup objects, Instant now) {
+        return objects
+                .all(new GroupVersionResource("coordination.k8s.io", "v1", "leases"), NAMESPACE)
+                .stream()
+                .filter(lease ->
+                        KubernetesTime.parse(lease.path("spec").path("renewTime").asText(""))
+                                .filter(now.minus(LATELY)::isBefore)
+                                .isPresent())
+                .map(lease -> ObjectMeta.of(lease).annotation(URL))
+                .filter(url -> !url.isEmpty())
+                .toList();
+    }
+
+    /// @param url by which clients reach this gateway
+    public void renew(KeyFingerprints keys, String url) {
         String now = KubernetesTime.microseconds(clock.instant());
         object.ifPresent(each ->
                 each.maintain(lease -> {
                     keys.writeTo(lease);
+                    lease.withObject("/metadata/annotations").put(URL, url);
                     lease.withObject("/metadata/labels")
                             .put(StoreSharing.IDENTITY_LABEL, StoreSharing.IDENTITY)
                             .put(StoreSharing.GATEWAY_LABEL, "true")

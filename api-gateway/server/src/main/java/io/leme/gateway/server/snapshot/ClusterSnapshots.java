@@ -6,6 +6,7 @@ import io.leme.client.LemeClient;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.keys.space.KeyReset;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -64,6 +65,7 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
     private final WorkGate gate;
     private final MemoryBudget memory;
     private final ResetParticipant participant;
+    private final KeyReset applications;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<String, Snapshot> snapshots = new ConcurrentHashMap<>();
     private final AtomicLong bytes = new AtomicLong();
@@ -77,7 +79,9 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
             WorkGate gate,
             MemoryBudget memory,
             ResetParticipant participant,
+            KeyReset applications,
             LongSupplier nanoTime) {
+        this.applications = applications;
         this.nanoTime = nanoTime;
         this.settings = settings;
         this.client = client;
@@ -203,7 +207,8 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
         gate.close();
         try {
             caches.expireForReset();
-            KeyRestorer.Restored restored = keys().restore(snapshot.journal);
+            KeyRestorer.Restored restored = keys().restore(snapshot.journal, applications::prepare);
+            applications.finish();
             revision = restored.revision();
             snapshot.state.restore().run();
             if (!caches.awaitDelivered(revision, DELIVERY_WAIT)) {
@@ -244,6 +249,7 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
                     new KeyRestorer(
                             client,
                             settings.store().prefix(),
+                            applications.root(),
                             settings.storage().eventTtl(),
                             nanoTime);
         }

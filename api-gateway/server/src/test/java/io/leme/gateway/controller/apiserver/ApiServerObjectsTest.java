@@ -44,7 +44,8 @@ class ApiServerObjectsTest extends ServiceFixture {
 
     @Test
     void aGatewayLearnsWhichOfItsKeysAnotherLacks() {
-        new IdentityLease(catalog, "a", 6443, InstantSource.fixed(NOW)).renew(KEYS);
+        new IdentityLease(catalog, "a", 6443, InstantSource.fixed(NOW))
+                .renew(KEYS, "https://a:6443");
         var second = new IdentityLease(catalog, "b", 6443, InstantSource.fixed(NOW));
         var later =
                 new IdentityLease(catalog, "b", 6443, InstantSource.fixed(NOW.plusSeconds(3601)));
@@ -174,15 +175,15 @@ class ApiServerObjectsTest extends ServiceFixture {
         InstantSource clock = served.dependencies().clock();
         createIn(leases, "kube-system", "{'metadata':{'name':'kube-scheduler'}}");
         var running = new IdentityLease(catalog, "a", 6443, clock);
-        running.renew(KEYS);
-        new IdentityLease(catalog, "b", 6443, clock).renew(KEYS);
+        running.renew(KEYS, "https://a:6443");
+        new IdentityLease(catalog, "b", 6443, clock).renew(KEYS, "https://a:6443");
         running.collectGarbage();
         served.services().allocators().repair().run();
         assertThat(names(leases.list("kube-system", ListOptions.ALL))).hasSize(3);
         assertThat(served.services().allocators().sharing().isShared()).isFalse();
 
         advance(Duration.ofMinutes(61));
-        running.renew(KEYS);
+        running.renew(KEYS, "https://a:6443");
         running.collectGarbage();
 
         assertThat(leases.list("kube-system", ListOptions.ALL).items())

@@ -1,0 +1,92 @@
+package io.leme.gateway.keys;
+
+import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
+import io.leme.gateway.http.Routes;
+import io.leme.gateway.keys.grpc.Gateways;
+import io.leme.gateway.keys.grpc.GrpcRoutes;
+import io.leme.gateway.keys.rest.RestRoutes;
+import io.leme.gateway.keys.rest.RestTarget;
+import io.leme.gateway.keys.space.KeyFilters;
+import io.leme.gateway.keys.space.KeyPurger;
+import io.leme.gateway.keys.space.KeyReset;
+import io.leme.gateway.keys.space.KeyRight;
+import io.leme.gateway.keys.space.KeySpaces;
+import io.leme.gateway.keys.space.SpaceContext;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.ResourceDefinitionBuilder;
+import java.util.function.Consumer;
+
+/// Assembles the keys of applications.
+public final class KeyApi implements AutoCloseable {
+    private final SpaceContext context;
+    private final KeySpaces spaces;
+    private final KeyPurger purger;
+
+    /// @param purges whether it removes the keys of deleted namespaces
+    /// @param onChange gets the names of the namespaces whose usage has changed
+    public KeyApi(SpaceContext context, boolean purges, Consumer<String> onChange) {
+        this.context = context;
+        this.spaces = new KeySpaces(context, onChange);
+        this.purger = KeyPurger.start(context, spaces, purges);
+    }
+
+    /// Whether a request is for keys.
+    public static boolean isFor(Request request) {
+        return GrpcRoutes.isFor(request) || RestTarget.isFor(request);
+    }
+
+    /// The resource `keys` for discovery, by which kubectl resolves its name in roles and reviews.
+    /// It has no verbs, because keys are no objects.
+    public static Resource discovered() {
+        ResourceDefinition definition =
+                new ResourceDefinitionBuilder(
+                                KeyRight.RESOURCE.groupVersion(),
+                                KeyRight.RESOURCE.resource(),
+                                "Key")
+                        .verbs()
+                        .build();
+        return () -> definition;
+    }
+
+    /// Takes the requests for keys, and passes the others on.
+    public Handler before(Handler others, KeyFilters.Chains chains, Gateways gateways) {
+        var filters = new KeyFilters(spaces, chains);
+        var grpc = new GrpcRoutes(filters, gateways);
+        var rest = new RestRoutes(filters);
+        return exchange -> {
+            if (GrpcRoutes.isFor(exchange.request())) {
+                return grpc.handle(exchange);
+            }
+            return (RestTarget.isFor(exchange.request()) ? rest : others).handle(exchange);
+        };
+    }
+
+    /// Serves the OpenAPI document of the REST API.
+    public static Handler describedBeside(Handler routes) {
+        String path = "/openapi/kv";
+        return exchange -> {
+            if (!exchange.info().path().equals(path)) {
+                return routes.handle(exchange);
+            }
+            Routes.requireDocument(path, exchange.info());
+            return Reply.json(Reply.OK, RestRoutes.openApi());
+        };
+    }
+
+    public KeySpaces spaces() {
+        return spaces;
+    }
+
+    public KeyReset reset() {
+        return new KeyReset(context, spaces);
+    }
+
+    @Override
+    public void close() {
+        purger.close();
+        spaces.close();
+    }
+}

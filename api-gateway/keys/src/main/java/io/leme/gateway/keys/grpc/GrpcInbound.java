@@ -1,0 +1,91 @@
+package io.leme.gateway.keys.grpc;
+
+import com.google.protobuf.GeneratedMessage;
+import com.google.protobuf.Parser;
+import io.leme.client.error.StoreException;
+import io.leme.gateway.http.BodyStream;
+import io.leme.gateway.keys.space.OpenCall;
+import io.leme.machinery.meta.status.ApiException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/// The messages that the client of a stream sends. A thread of its own reads them, a few ahead.
+///
+/// Threads: that of the call takes them.
+final class GrpcInbound<T extends GeneratedMessage> implements AutoCloseable {
+    private static final int MESSAGES_AHEAD = 4;
+
+    private final BlockingQueue<T> messages = new ArrayBlockingQueue<>(MESSAGES_AHEAD);
+    private final OpenCall call;
+    private final Parser<T> parser;
+    private final Thread reader;
+    private volatile @Nullable RuntimeException failure;
+    private volatile boolean ended;
+
+    GrpcInbound(OpenCall call, Parser<T> parser) {
+        this.call = call;
+        this.parser = parser;
+        this.reader = Thread.ofVirtual().name("grpc-reader").unstarted(this::read);
+        reader.start();
+    }
+
+    /// The messages that have arrived.
+    ///
+    /// @throws StoreException if one was invalid
+    List<T> take() {
+        RuntimeException failed = failure;
+        List<T> taken = new ArrayList<>();
+        messages.drainTo(taken);
+        if (taken.isEmpty() && failed != null) {
+            throw failed;
+        }
+        return taken;
+    }
+
+    /// Whether the client has closed its side, and all its messages have been taken.
+    boolean isEnded() {
+        return ended && messages.isEmpty();
+    }
+
+    private void read() {
+        var body = (BodyStream) call.caller().exchange().request().body();
+        byte[] rest = {};
+        try {
+            for (byte[] part = body.nextPart(); part != null; part = body.nextPart()) {
+                byte[] bytes = Arrays.copyOf(rest, rest.length + part.length);
+                System.arraycopy(part, 0, bytes, rest.length, part.length);
+                rest = Arrays.copyOfRange(bytes, deliver(bytes), bytes.length);
+            }
+            ended = true;
+        } catch (StoreException | ApiException e) {
+            failure = e;
+        } catch (InterruptedException closed) {
+            ended = true;
+        }
+        call.wake();
+    }
+
+    /// @return the offset after the last whole message
+    private int deliver(byte[] bytes) throws InterruptedException {
+        int offset = 0;
+        while (bytes.length - offset >= GrpcFrames.PREFIX_BYTES) {
+            int length = GrpcFrames.length(bytes, offset, GrpcFrames.SMALL);
+            if (bytes.length - offset - GrpcFrames.PREFIX_BYTES < length) {
+                break;
+            }
+            messages.put(GrpcFrames.parse(parser, bytes, offset + GrpcFrames.PREFIX_BYTES, length));
+            call.wake();
+            offset += GrpcFrames.PREFIX_BYTES + length;
+        }
+        return offset;
+    }
+
+    @Override
+    public void close() {
+        reader.interrupt();
+    }
+}

@@ -1,0 +1,155 @@
+package io.leme.gateway.keys.grpc;
+
+import static io.leme.gateway.keys.grpc.GrpcMethod.streaming;
+import static io.leme.gateway.keys.grpc.GrpcMethod.unary;
+import static io.leme.gateway.keys.space.KeyRight.DELETE;
+import static io.leme.gateway.keys.space.KeyRight.LIST;
+import static io.leme.gateway.keys.space.KeyRight.UPDATE;
+import static io.leme.gateway.keys.space.KeyRight.WATCH;
+
+import com.google.protobuf.GeneratedMessage;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.leme.gateway.http.Message;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.keys.space.KeyCaller;
+import io.leme.gateway.keys.space.KeyRequest;
+import io.leme.gateway.keys.space.KeyRight;
+import io.leme.gateway.keys.space.NamespaceKeys;
+import io.leme.gateway.keys.space.OpenCall;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.wire.history.ChangesRequest;
+import io.leme.wire.history.LocateRequest;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.LeaseGrantRequest;
+import io.leme.wire.rpc.LeaseKeepAliveRequest;
+import io.leme.wire.rpc.LeaseLeasesRequest;
+import io.leme.wire.rpc.LeaseRevokeRequest;
+import io.leme.wire.rpc.LeaseRevokeResponse;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.RangeStreamResponse;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.ResponseOp;
+import io.leme.wire.rpc.TxnRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/// The services KV, Watch and Lease of etcd, and Leme's History.
+record KeyMethods(GatewayHeaders headers) {
+    private static final String KV = "/etcdserverpb.KV/";
+    private static final String LEASE = "/etcdserverpb.Lease/";
+
+    void addTo(Map<String, GrpcMethod> all) {
+        all.put(KV + "Range", operation(RangeRequest.parser(), LIST, Operations::of, this::range));
+        all.put(
+                KV + "RangeStream",
+                operation(RangeRequest.parser(), LIST, Operations::of, this::rangeStream));
+        all.put(KV + "Put", operation(PutRequest.parser(), UPDATE, Operations::of, this::put));
+        all.put(
+                KV + "DeleteRange",
+                operation(DeleteRangeRequest.parser(), DELETE, Operations::of, this::delete));
+        all.put(KV + "Txn", operation(TxnRequest.parser(), UPDATE, Operations::of, this::txn));
+        all.put(
+                "/etcdserverpb.Watch/Watch",
+                streaming(WATCH, call -> new GrpcWatchStream(call, headers)));
+        all.put(LEASE + "LeaseGrant", unary(LeaseGrantRequest.parser(), UPDATE, this::grant));
+        all.put(LEASE + "LeaseRevoke", unary(LeaseRevokeRequest.parser(), DELETE, this::revoke));
+        all.put(LEASE + "LeaseKeepAlive", streaming(UPDATE, call -> sink -> keepAlive(call, sink)));
+        all.put(
+                LEASE + "LeaseTimeToLive",
+                unary(LeaseTimeToLiveRequest.parser(), LIST, this::timeToLive));
+        all.put(LEASE + "LeaseLeases", unary(LeaseLeasesRequest.parser(), LIST, this::leases));
+        all.put("/lemepb.History/Locate", unary(LocateRequest.parser(), LIST, this::locate));
+        all.put("/lemepb.History/Changes", unary(ChangesRequest.parser(), LIST, this::changes));
+    }
+
+    private RangeResponse range(ResponseOp response, ResponseHeader header) {
+        return response.getResponseRange().toBuilder().setHeader(header).build();
+    }
+
+    /// The whole answer is one piece.
+    private MessageLite rangeStream(ResponseOp response, ResponseHeader header) {
+        return RangeStreamResponse.newBuilder().setRangeResponse(range(response, header)).build();
+    }
+
+    private MessageLite put(ResponseOp response, ResponseHeader header) {
+        return response.getResponsePut().toBuilder().setHeader(header).build();
+    }
+
+    private MessageLite delete(ResponseOp response, ResponseHeader header) {
+        return response.getResponseDeleteRange().toBuilder().setHeader(header).build();
+    }
+
+    private MessageLite txn(ResponseOp response, ResponseHeader header) {
+        return response.getResponseTxn().toBuilder().setHeader(header).build();
+    }
+
+    private MessageLite grant(LeaseGrantRequest request, NamespaceKeys keys, KeyCaller caller) {
+        return headers.completed(keys.leases().grant(request, caller));
+    }
+
+    private MessageLite revoke(LeaseRevokeRequest request, NamespaceKeys keys, KeyCaller caller) {
+        long revision = keys.leases().revoke(request.getID(), caller);
+        return LeaseRevokeResponse.newBuilder().setHeader(headers.at(revision)).build();
+    }
+
+    private MessageLite timeToLive(
+            LeaseTimeToLiveRequest request, NamespaceKeys keys, KeyCaller caller) {
+        return headers.completed(keys.leases().timeToLive(request));
+    }
+
+    private MessageLite leases(LeaseLeasesRequest request, NamespaceKeys keys, KeyCaller caller) {
+        return headers.completed(keys.leases().list());
+    }
+
+    private MessageLite locate(LocateRequest request, NamespaceKeys keys, KeyCaller caller) {
+        return headers.completed(keys.history(caller).locate(request));
+    }
+
+    private MessageLite changes(ChangesRequest request, NamespaceKeys keys, KeyCaller caller) {
+        return headers.completed(keys.history(caller).changes(request));
+    }
+
+    private void keepAlive(OpenCall call, Reply.Sink sink) throws InterruptedException {
+        List<Message> responses = new ArrayList<>();
+        try (var requests = new GrpcInbound<>(call, LeaseKeepAliveRequest.parser())) {
+            while (!requests.isEnded()) {
+                call.await();
+                for (LeaseKeepAliveRequest request : requests.take()) {
+                    var response = call.keys().leases().keepAlive(request.getID());
+                    responses.add(Message.of(GrpcFrames.framed(headers.completed(response))));
+                    call.send(sink, responses);
+                }
+            }
+        }
+    }
+
+    private <T extends GeneratedMessage> GrpcMethod operation(
+            Parser<T> parser,
+            KeyRight usual,
+            Function<T, RequestOp> convert,
+            BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
+        return new GrpcMethod(
+                usual,
+                false,
+                http -> {
+                    RequestOp operation =
+                            convert.apply(GrpcFrames.single(http, parser, GrpcFrames.LARGE));
+                    return new KeyRequest(
+                            KeyRight.of(operation),
+                            (keys, caller) -> {
+                                NamespaceKeys.Result result = keys.run(operation, caller);
+                                return GrpcReplies.of(
+                                        response.apply(
+                                                result.response(), headers.at(result.revision())));
+                            });
+                });
+    }
+}

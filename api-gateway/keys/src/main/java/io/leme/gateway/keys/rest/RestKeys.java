@@ -1,0 +1,291 @@
+package io.leme.gateway.keys.rest;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
+import io.leme.gateway.keys.space.KeyCaller;
+import io.leme.gateway.keys.space.KeyRequest;
+import io.leme.gateway.keys.space.KeyRight;
+import io.leme.gateway.keys.space.NamespaceKeys;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.SpaceLayout;
+import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.GoText;
+import io.leme.machinery.meta.status.StatusReason;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.Compare;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.LeaseGrantResponse;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/// `/kv/NAMESPACE/KEY`, and the collection `/kv/NAMESPACE/`.
+record RestKeys(RestTarget target, Request request) {
+    private static final int NOT_MODIFIED = 304;
+
+    /// The value, and its copy on the way to the store.
+    private static final int COPIES = 2;
+
+    Optional<KeyRequest> decode(String method) {
+        Optional<ByteString> key = target.key();
+        return Optional.ofNullable(
+                switch (method) {
+                    case "GET" -> {
+                        if (target.isSet("watch")) {
+                            yield new KeyRequest(
+                                    key.map(KeyRight.WATCH::on).orElse(KeyRight.WATCH),
+                                    (keys, caller) ->
+                                            RestWatch.open(target, request, keys, caller));
+                        }
+                        yield key.map(each ->
+                                        new KeyRequest(
+                                                KeyRight.GET.on(each),
+                                                (keys, caller) -> get(each, keys, caller)))
+                                .orElse(new KeyRequest(KeyRight.LIST, this::list));
+                    }
+                    case "PUT" ->
+                            new KeyRequest(
+                                    key.map(KeyRight.UPDATE::on).orElse(KeyRight.UPDATE),
+                                    (keys, caller) ->
+                                            put(key.orElse(ByteString.EMPTY), keys, caller));
+                    case "DELETE" ->
+                            key.map(each ->
+                                            new KeyRequest(
+                                                    KeyRight.DELETE.on(each),
+                                                    (keys, caller) -> delete(each, keys, caller)))
+                                    .orElse(
+                                            new KeyRequest(
+                                                    KeyRight.DELETE_COLLECTION,
+                                                    this::deletePrefix));
+                    default -> null;
+                });
+    }
+
+    private Reply get(ByteString key, NamespaceKeys keys, KeyCaller caller) {
+        target.allow("key", "revision", "watch");
+        RangeResponse found =
+                keys.range(
+                        RangeRequest.newBuilder()
+                                .setKey(key)
+                                .setRevision(target.number("revision"))
+                                .build(),
+                        caller);
+        Exchange exchange = caller.exchange();
+        exchange.addResponseField("leme-revision", Long.toString(found.getHeader().getRevision()));
+        KeyValue kv =
+                Operations.first(found)
+                        .orElseThrow(() ->
+                                ApiErrors.notFound(
+                                        KeyRight.RESOURCE.groupResource(), key.toStringUtf8()));
+        if (kv.getLease() != 0) {
+            exchange.addResponseField("leme-lease", Long.toHexString(kv.getLease()));
+        }
+        String tag = etag(kv.getModRevision());
+        Reply reply =
+                request.header("if-none-match").contains(tag)
+                        ? new Reply.Full(NOT_MODIFIED, List.of(), new byte[0])
+                        : Reply.of(
+                                Reply.OK, "application/octet-stream", kv.getValue().toByteArray());
+        return reply.with("etag", tag);
+    }
+
+    /// All pages are read at the revision of the first.
+    private Reply list(NamespaceKeys keys, KeyCaller caller) {
+        target.allow("prefix", "limit", "continue", "keysOnly", "revision", "watch");
+        ByteString prefix = target.bytes("prefix").orElse(ByteString.EMPTY);
+        boolean keysOnly = target.flag("keysOnly");
+        RangeRequest.Builder range =
+                Operations.prefix(prefix)
+                        .setLimit(target.number("limit"))
+                        .setRevision(target.number("revision"))
+                        .setKeysOnly(keysOnly);
+        target.bytes("continue")
+                .filter(token -> !token.isEmpty())
+                .ifPresent(token -> resume(range, prefix, token));
+        RangeResponse page = keys.range(range.build(), caller);
+        long revision =
+                range.getRevision() > 0 ? range.getRevision() : page.getHeader().getRevision();
+        RequestMemory.charge(2L * page.getSerializedSize());
+        return KeyJson.reply(json -> {
+            json.number("revision", revision);
+            if (page.getMore()) {
+                ByteString last = page.getKvsList().getLast().getKey();
+                json.text(
+                        "continue",
+                        revision
+                                + "."
+                                + Base64.getUrlEncoder()
+                                        .withoutPadding()
+                                        .encodeToString(last.toByteArray()));
+            }
+            json.objects("items", page.getKvsList(), kv -> item -> item.keyValue(kv, !keysOnly));
+        });
+    }
+
+    private static void resume(RangeRequest.Builder range, ByteString prefix, ByteString token) {
+        String[] parts = token.toStringUtf8().split("\\.", 2);
+        try {
+            ByteString last =
+                    ByteString.copyFrom(Base64.getUrlDecoder().decode(parts[parts.length - 1]));
+            if (parts.length == 2 && last.startsWith(prefix)) {
+                range.setRevision(Long.parseLong(parts[0])).setKey(last.concat(SpaceLayout.NO_END));
+                return;
+            }
+        } catch (IllegalArgumentException _) {
+            // Reported below.
+        }
+        throw ApiErrors.badRequest("the parameter continue is not from a page of this prefix");
+    }
+
+    /// A put with a time to live gets a lease of its own, and releases that of the put before it.
+    private Reply put(ByteString key, NamespaceKeys keys, KeyCaller caller) {
+        target.allow("key", "ttl", "lease");
+        List<Compare> conditions = conditions(key);
+        byte[] value = request.body().get();
+        RequestMemory.charge((long) COPIES * value.length);
+        Optional<LeaseGrantResponse> granted =
+                target.ttlSeconds().map(seconds -> keys.leases().grantImplicit(seconds, caller));
+        long lease = granted.map(LeaseGrantResponse::getID).orElseGet(target::lease);
+        var put =
+                PutRequest.newBuilder()
+                        .setKey(key)
+                        .setValue(UnsafeByteOperations.unsafeWrap(value))
+                        .setLease(lease)
+                        .setPrevKv(granted.isPresent());
+        long unused = granted.isPresent() ? lease : 0;
+        try {
+            NamespaceKeys.Result result =
+                    write(key, Operations.of(put.build()), conditions, keys, caller);
+            unused = result.response().getResponsePut().getPrevKv().getLease();
+            return KeyJson.reply(
+                            json -> {
+                                json.number("revision", result.revision()).lease(lease);
+                                if (granted.isPresent()) {
+                                    json.number("ttl", granted.get().getTTL());
+                                }
+                            })
+                    .with("etag", etag(result.revision()));
+        } finally {
+            keys.leases().release(unused);
+        }
+    }
+
+    private Reply delete(ByteString key, NamespaceKeys keys, KeyCaller caller) {
+        target.allow("key");
+        var delete = DeleteRangeRequest.newBuilder().setKey(key).setPrevKv(true).build();
+        NamespaceKeys.Result result =
+                write(key, Operations.of(delete), conditions(key), keys, caller);
+        result.response()
+                .getResponseDeleteRange()
+                .getPrevKvsList()
+                .forEach(kv -> keys.leases().release(kv.getLease()));
+        return deleted(result);
+    }
+
+    /// An empty prefix is refused, because it may come from a variable that a script has not set.
+    private Reply deletePrefix(NamespaceKeys keys, KeyCaller caller) {
+        target.allow("prefix", "all");
+        ByteString prefix = target.bytes("prefix").orElse(ByteString.EMPTY);
+        if (prefix.isEmpty() != target.flag("all") || !conditions(prefix).isEmpty()) {
+            throw ApiErrors.badRequest(
+                    "to delete several keys, give either a prefix or all=1, and no condition");
+        }
+        RangeRequest.Builder range = Operations.prefix(prefix);
+        return deleted(
+                keys.run(
+                        Operations.of(
+                                DeleteRangeRequest.newBuilder()
+                                        .setKey(range.getKey())
+                                        .setRangeEnd(range.getRangeEnd())
+                                        .build()),
+                        caller));
+    }
+
+    private static Reply deleted(NamespaceKeys.Result result) {
+        return KeyJson.reply(json ->
+                json.number("revision", result.revision())
+                        .number(
+                                "deleted",
+                                result.response().getResponseDeleteRange().getDeleted()));
+    }
+
+    private static NamespaceKeys.Result write(
+            ByteString key,
+            RequestOp write,
+            List<Compare> conditions,
+            NamespaceKeys keys,
+            KeyCaller caller) {
+        if (conditions.isEmpty()) {
+            return keys.run(write, caller);
+        }
+        var txn =
+                TxnRequest.newBuilder()
+                        .addAllCompare(conditions)
+                        .addSuccess(write)
+                        .addFailure(
+                                Operations.of(
+                                        RangeRequest.newBuilder()
+                                                .setKey(key)
+                                                .setKeysOnly(true)
+                                                .build()));
+        NamespaceKeys.Result result = keys.run(Operations.of(txn.build()), caller);
+        TxnResponse response = result.response().getResponseTxn();
+        if (response.getSucceeded()) {
+            return new NamespaceKeys.Result(response.getResponses(0), result.revision());
+        }
+        Optional<Long> current =
+                Operations.first(response.getResponses(0).getResponseRange())
+                        .map(KeyValue::getModRevision);
+        current.ifPresent(revision -> caller.exchange().addResponseField("etag", etag(revision)));
+        throw ApiErrors.of(
+                StatusReason.PRECONDITION_FAILED,
+                "the condition has failed: key %s %s"
+                        .formatted(
+                                GoText.quoted(key.toStringUtf8()),
+                                current.map(revision -> "is at revision " + revision)
+                                        .orElse("does not exist")));
+    }
+
+    /// A key that does not exist has the revision 0, and matches no tag.
+    private List<Compare> conditions(ByteString key) {
+        List<Compare> conditions = new ArrayList<>();
+        for (String tag : request.headers("if-match")) {
+            conditions.add(Operations.modRevision(key, Compare.CompareResult.GREATER, 0));
+            if (!tag.equals("*")) {
+                conditions.add(
+                        Operations.modRevision(key, Compare.CompareResult.EQUAL, revision(tag)));
+            }
+        }
+        for (String tag : request.headers("if-none-match")) {
+            conditions.add(
+                    tag.equals("*")
+                            ? Operations.modRevision(key, Compare.CompareResult.EQUAL, 0)
+                            : Operations.modRevision(
+                                    key, Compare.CompareResult.NOT_EQUAL, revision(tag)));
+        }
+        return conditions;
+    }
+
+    private static long revision(String tag) {
+        return RestTarget.whole(tag.replaceFirst("^\"(.*)\"$", "$1"))
+                .orElseThrow(() ->
+                        ApiErrors.badRequest(
+                                "a condition must be * or one revision such as \"7\", not "
+                                        + GoText.quoted(tag)));
+    }
+
+    private static String etag(long revision) {
+        return "\"" + revision + "\"";
+    }
+}

@@ -1,0 +1,190 @@
+package io.leme.gateway.keys.space;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.StoreException;
+import io.leme.client.kv.Author;
+import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.SpaceLayout;
+import io.leme.gateway.registry.ResourceInformer;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.QueueThreads;
+import io.leme.machinery.workqueue.WorkQueue;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Follows the namespaces, and removes the keys and leases of those that are gone. Any number of
+/// gateways may do so at once.
+///
+/// Keys are removed by the UID of their namespace, and only if a consistent list of all namespaces,
+/// read after the keys were seen, lacks that UID. A periodic search finds what a gateway that has
+/// stopped, or a write that was in flight, has left.
+///
+/// Threads: one follows the namespaces, and one removes.
+public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyPurger.class);
+
+    /// In the queue, in the place of a UID.
+    private static final String SEARCH = "";
+
+    private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(10);
+
+    /// Each deletion is one revision, which watchers of the store get whole.
+    private static final int PAGE_KEYS = 500;
+
+    private final SpaceContext context;
+    private final KeyCalls store;
+    private final KeySpaces spaces;
+    private final boolean removes;
+    private final Map<String, String> uids = new ConcurrentHashMap<>();
+    private final WorkQueue<String> queue =
+            new WorkQueue<>(
+                    QueueThreads.virtual("key-purge"),
+                    1,
+                    Backoff.upTo(Duration.ofSeconds(30)),
+                    this::process);
+    private @Nullable ResourceInformer informer;
+    private boolean searching;
+
+    private KeyPurger(SpaceContext context, KeySpaces spaces, boolean removes) {
+        this.context = context;
+        this.store = context.store();
+        this.spaces = spaces;
+        this.removes = removes;
+    }
+
+    /// @param removes false for a gateway that changes nothing by itself, and only closes key
+    ///   spaces
+    public static KeyPurger start(SpaceContext context, KeySpaces spaces, boolean removes) {
+        var purger = new KeyPurger(context, spaces, removes);
+        purger.informer = ResourceInformer.start(context.resource("namespaces"), purger);
+        return purger;
+    }
+
+    @Override
+    public void put(NamespacedName name, ObjectNode namespace) {
+        String uid = ObjectMeta.of(namespace).uid();
+        String before = uids.put(name.name(), uid);
+        if (before != null && !before.equals(uid)) {
+            ended(name.name(), before);
+        }
+    }
+
+    @Override
+    public void remove(NamespacedName name) {
+        String uid = uids.remove(name.name());
+        if (uid != null) {
+            ended(name.name(), uid);
+        }
+    }
+
+    @Override
+    public void synced() {
+        if (removes && !searching) {
+            searching = true;
+            queue.add(SEARCH);
+        }
+    }
+
+    private void ended(String name, String uid) {
+        spaces.ended(name, uid);
+        if (removes && !uid.equals(SEARCH)) {
+            queue.add(uid);
+        }
+    }
+
+    private boolean process(String uid) {
+        try {
+            if (uid.equals(SEARCH)) {
+                search();
+                queue.addAfter(SEARCH, SEARCH_INTERVAL);
+            } else {
+                purge(uid);
+            }
+            return true;
+        } catch (StoreException failure) {
+            LOG.atLevel(failure.family() == ErrorFamily.REJECTED ? Level.INFO : Level.DEBUG)
+                    .log("Can't remove the keys of deleted namespaces yet: {}", failure.text());
+            return false;
+        }
+    }
+
+    /// Reads the first key of each key space.
+    private void search() {
+        Set<String> existing = Set.copyOf(uids.values());
+        RangeRequest.Builder request =
+                Operations.prefix(ByteString.copyFromUtf8(context.root()))
+                        .setLimit(1)
+                        .setKeysOnly(true);
+        for (RangeResponse found = store.range(request.build());
+                found.getKvsCount() > 0;
+                found = store.range(request.build())) {
+            ByteString key = found.getKvs(0).getKey();
+            Optional<String> uid = SpaceLayout.uidOf(context.root(), key);
+            uid.filter(each -> !existing.contains(each)).ifPresent(queue::add);
+            request.setKey(
+                    uid.map(each ->
+                                    SpaceLayout.endOf(
+                                            new SpaceLayout(context.root(), each).space()))
+                            .orElse(key.concat(SpaceLayout.NO_END)));
+        }
+    }
+
+    private void purge(String uid) {
+        var layout = new SpaceLayout(context.root(), uid);
+        RangeRequest keys =
+                Operations.prefix(layout.space()).setLimit(PAGE_KEYS).setKeysOnly(true).build();
+        RangeResponse page = store.range(keys);
+        if (page.getKvsCount() == 0
+                || context.resource("namespaces").list("", ListOptions.ALL).items().stream()
+                        .anyMatch(each -> each.meta().uid().equals(uid))) {
+            return;
+        }
+        for (; page.getKvsCount() > 0; page = store.range(keys)) {
+            // The records follow the keys, so their leases have no others by now. They are read
+            // again,
+            // because newer etcds leave the lease out of a key without its value.
+            for (KeyValue kv : page.getKvsList()) {
+                if (kv.getKey().startsWith(layout.leases())) {
+                    Operations.first(
+                                    store.range(
+                                            RangeRequest.newBuilder().setKey(kv.getKey()).build()))
+                            .ifPresent(each -> store.revokeIfPresent(each.getLease()));
+                }
+            }
+            var delete =
+                    DeleteRangeRequest.newBuilder()
+                            .setKey(layout.space())
+                            .setRangeEnd(
+                                    page.getKvsList()
+                                            .getLast()
+                                            .getKey()
+                                            .concat(SpaceLayout.NO_END));
+            var _ = store.write(KVGrpc.getDeleteRangeMethod(), delete.build(), Author.NONE);
+        }
+    }
+
+    @Override
+    public void close() {
+        Objects.requireNonNull(informer).close();
+        queue.close();
+    }
+}

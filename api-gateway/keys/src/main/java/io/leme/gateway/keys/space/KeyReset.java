@@ -1,0 +1,53 @@
+package io.leme.gateway.keys.space;
+
+import com.google.protobuf.ByteString;
+import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
+import io.leme.client.grpc.convert.ByteStringConverter;
+import io.leme.client.kv.ByteSequence;
+import io.leme.gateway.keys.store.SpaceLayout;
+import org.jspecify.annotations.Nullable;
+
+/// Brings the leases of all namespaces back to a saved state, during the reset of a test cluster.
+public record KeyReset(SpaceContext context, KeySpaces spaces) {
+    /// The prefix of all keys that a reset has to restore.
+    public String root() {
+        return context.root();
+    }
+
+    /// Prepares the restore of a key that differs from its saved state. A lease that was granted
+    /// since is revoked, and one that has ended is granted again with its whole time to live.
+    ///
+    /// @param saved null if the key did not exist
+    public void prepare(ByteSequence key, io.leme.client.kv.@Nullable KeyValue saved) {
+        ByteString stored = ByteStringConverter.toWire(key);
+        if (SpaceLayout.uidOf(root(), stored)
+                .filter(uid -> stored.startsWith(new SpaceLayout(root(), uid).leases()))
+                .isEmpty()) {
+            return;
+        }
+        LemeClient client = context.store().client();
+        long present = client.kv().get(key).first().map(each -> each.lease()).orElse(0L);
+        long wanted = saved == null ? 0 : saved.lease();
+        try {
+            if (present != 0 && present != wanted) {
+                long _ = client.leases().revoke(present);
+            }
+        } catch (StoreException failure) {
+            if (!failure.is(ErrorReason.LEASE_NOT_FOUND)) {
+                throw failure;
+            }
+        }
+        if (saved != null && client.leases().timeToLive(wanted, false).grantedSeconds() == 0) {
+            var _ =
+                    client.leases()
+                            .grant(NamespaceLeases.secondsIn(saved.value().toUtf8()), wanted);
+        }
+    }
+
+    /// To be called when all keys have been restored.
+    public void finish() {
+        spaces.forgetLeaseIds();
+    }
+}

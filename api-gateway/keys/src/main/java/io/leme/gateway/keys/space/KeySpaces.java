@@ -1,0 +1,176 @@
+package io.leme.gateway.keys.space;
+
+import io.leme.client.error.StoreException;
+import io.leme.gateway.keys.store.KeyAmounts;
+import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.StatusRequest;
+import io.leme.wire.rpc.StatusResponse;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// The key spaces that are in use, by the names of their namespaces.
+///
+/// Threads: any.
+public final class KeySpaces implements AutoCloseable {
+    private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(3);
+
+    /// As long as [ByteRate] remembers.
+    private static final long IDLE_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private static final long MAX_EVENT_BYTES = 16L << 20;
+
+    /// What etcd has unless it is told otherwise. It reports its quota only from 3.6 on.
+    private static final long ETCD_QUOTA_BYTES = 2L << 30;
+
+    private final SpaceContext context;
+    private final Consumer<String> onChange;
+    private final Map<String, InUse> spaces = new ConcurrentHashMap<>();
+    private final PeriodicTask sweeps;
+    private volatile long storeBytes;
+
+    private static final class InUse {
+        private final NamespaceKeys keys;
+        private volatile long usedNanos;
+
+        /// Belongs to the thread that sweeps.
+        private KeyAmounts reported = KeyAmounts.NONE;
+
+        InUse(NamespaceKeys keys, long usedNanos) {
+            this.keys = keys;
+            this.usedNanos = usedNanos;
+        }
+    }
+
+    /// @param onChange gets the names of the namespaces whose usage has changed, after some seconds
+    public KeySpaces(SpaceContext context, Consumer<String> onChange) {
+        this.context = context;
+        this.onChange = onChange;
+        this.sweeps = PeriodicTask.start("key-spaces", SWEEP_INTERVAL, this::sweep);
+    }
+
+    /// Does work in the key space of a namespace. If that turns out to have ended, the work has
+    /// changed nothing in the one that has its name now, and is done again there.
+    ///
+    /// @throws ApiException NotFound if there is no such namespace
+    public <T> T with(String namespace, Function<NamespaceKeys, T> work) {
+        NamespaceKeys keys = find(namespace);
+        try {
+            return work.apply(keys);
+        } catch (ApiException failure) {
+            if (!keys.guard().isEnded() || !failure.is(StatusReason.NOT_FOUND)) {
+                throw failure;
+            }
+            return work.apply(find(namespace));
+        }
+    }
+
+    /// The usage of a namespace, by the names that quotas have for it.
+    ///
+    /// @throws ApiException if it can't be counted
+    public Map<String, Long> usage(String namespace) {
+        try {
+            return KeyLimits.named(with(namespace, NamespaceKeys::usage));
+        } catch (StoreException failure) {
+            throw KeyErrors.status(failure);
+        }
+    }
+
+    /// Notes that a namespace has been deleted.
+    void ended(String name, String uid) {
+        InUse known = spaces.get(name);
+        if (known != null && known.keys.guard().uid().equals(uid)) {
+            drop(name, known);
+        }
+    }
+
+    /// Notes that keys have been replaced behind the back of the key spaces.
+    void forgetLeaseIds() {
+        spaces.values().forEach(each -> each.keys.translation().leases().forget());
+    }
+
+    private NamespaceKeys find(String name) {
+        long now = context.nanoTime().getAsLong();
+        InUse known = spaces.get(name);
+        if (known != null && known.keys.isEnded()) {
+            drop(name, known);
+            known = null;
+        }
+        if (known == null) {
+            ApiObject namespace = context.namespace(name);
+            known =
+                    spaces.computeIfAbsent(
+                            name,
+                            _ ->
+                                    new InUse(
+                                            new NamespaceKeys(
+                                                    context,
+                                                    namespace,
+                                                    this::eventBytes,
+                                                    this::storeBytes),
+                                            now));
+        }
+        known.usedNanos = now;
+        return known.keys;
+    }
+
+    /// The key spaces share as much as the histories of all kinds have.
+    private long eventBytes() {
+        return Math.min(
+                MAX_EVENT_BYTES,
+                context.store().memory().historyLimitBytes() / Math.max(1, spaces.size()));
+    }
+
+    private long storeBytes() {
+        if (storeBytes == 0) {
+            StatusResponse status =
+                    context.store()
+                            .read(
+                                    MaintenanceGrpc.getStatusMethod(),
+                                    StatusRequest.getDefaultInstance());
+            boolean untold = status.getVersion().matches("3\\.[0-6]\\..*");
+            storeBytes =
+                    status.getDbSizeQuota() > 0
+                            ? status.getDbSizeQuota()
+                            : untold ? ETCD_QUOTA_BYTES : Long.MAX_VALUE;
+        }
+        return storeBytes;
+    }
+
+    private void sweep() {
+        long now = context.nanoTime().getAsLong();
+        spaces.forEach((name, each) -> {
+            if (each.keys.isEnded()
+                    || (now - each.usedNanos > IDLE_NANOS && !each.keys.hasOpenCalls())) {
+                drop(name, each);
+                return;
+            }
+            each.keys
+                    .feed()
+                    .sweep()
+                    .filter(usage -> !usage.equals(each.reported))
+                    .ifPresent(usage -> {
+                        each.reported = usage;
+                        onChange.accept(name);
+                    });
+        });
+    }
+
+    private void drop(String name, InUse space) {
+        spaces.remove(name, space);
+        space.keys.close();
+    }
+
+    @Override
+    public void close() {
+        sweeps.close();
+        spaces.forEach(this::drop);
+    }
+}

@@ -1,0 +1,182 @@
+package io.leme.gateway.keys.space;
+
+import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
+import io.leme.client.kv.Author;
+import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import io.leme.wire.rpc.Compare;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.ResponseOp;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+
+/// Runs stored operations only while their namespace exists, by a comparison with the version of
+/// its object in the same transaction.
+///
+/// Threads: any.
+final class NamespaceGuard {
+    /// Further calls wait, so that one namespace can't fill the queues of the store.
+    private static final int MAX_CALLS = 512;
+
+    private final SpaceContext context;
+    private final String name;
+    private final String uid;
+    private final Semaphore calls = new Semaphore(MAX_CALLS, true);
+    private volatile State state;
+    private volatile boolean ended;
+
+    private record State(Compare unchanged, boolean terminating) {}
+
+    /// The result of an operation.
+    ///
+    /// @param revision of the store after it
+    record Done(ResponseOp response, long revision) {}
+
+    NamespaceGuard(SpaceContext context, ApiObject namespace) {
+        this.context = context;
+        this.name = namespace.meta().name();
+        this.uid = namespace.meta().uid();
+        this.state = stateOf(namespace);
+    }
+
+    String name() {
+        return name;
+    }
+
+    String uid() {
+        return uid;
+    }
+
+    boolean isEnded() {
+        return ended;
+    }
+
+    /// Refuses all further operations.
+    void end() {
+        ended = true;
+    }
+
+    /// @throws ApiException NotFound if the namespace has ended
+    void requireExisting() {
+        if (ended) {
+            throw ApiErrors.notFound(new GroupResource("", "namespaces"), name);
+        }
+    }
+
+    Done run(RequestOp operation, Author author) {
+        while (true) {
+            Optional<Done> done = attempt(operation, TxnRequest.getDefaultInstance(), author);
+            if (done.isPresent()) {
+                return done.get();
+            }
+        }
+    }
+
+    RangeResponse read(RangeRequest range) {
+        return run(Operations.of(range), Author.NONE).response().getResponseRange();
+    }
+
+    /// The current revision of the store.
+    long revision() {
+        return read(RangeRequest.newBuilder()
+                        .setKey(state.unchanged().getKey())
+                        .setCountOnly(true)
+                        .build())
+                .getHeader()
+                .getRevision();
+    }
+
+    /// @param fence further conditions, and what to do with the operation if they hold
+    /// @return empty if nothing has run, because the namespace has changed or a condition has
+    ///   failed
+    Optional<Done> attempt(RequestOp operation, TxnRequest fence, Author author) {
+        requireExisting();
+        State known = state;
+        if (known.terminating() && Operations.any(operation, RequestOp::hasRequestPut)) {
+            throw ApiErrors.forbidden(
+                    KeyRight.RESOURCE.groupResource(),
+                    "",
+                    "unable to create new content in namespace %s because it is being terminated"
+                            .formatted(name));
+        }
+        TxnRequest guard = fence.toBuilder().addCompare(known.unchanged()).build();
+        try {
+            calls.acquire();
+        } catch (InterruptedException _) {
+            throw KeyErrors.interrupted();
+        }
+        Optional<Done> done;
+        try {
+            done = send(guard, operation, author);
+        } finally {
+            calls.release();
+        }
+        if (done.isEmpty()) {
+            refresh();
+        }
+        return done;
+    }
+
+    private Optional<Done> send(TxnRequest guard, RequestOp operation, Author author) {
+        KeyCalls store = context.store();
+        try {
+            TxnResponse response =
+                    store.txn(guard.toBuilder().addSuccess(operation).build(), operation, author);
+            return response.getSucceeded()
+                    ? Optional.of(
+                            new Done(
+                                    response.getResponsesList().getLast(),
+                                    response.getHeader().getRevision()))
+                    : Optional.empty();
+        } catch (StoreException failure) {
+            if (!failure.is(ErrorReason.TOO_MANY_OPERATIONS) || !operation.hasRequestTxn()) {
+                throw failure;
+            }
+        }
+        // A nested transaction may have fewer operations than etcd's clients rely on, so the
+        // largest
+        // ones follow their guard. If the namespace ends in between, they count as made before
+        // that.
+        if (!store.txn(guard, Operations.of(guard), author).getSucceeded()) {
+            return Optional.empty();
+        }
+        TxnResponse response = store.txn(operation.getRequestTxn(), operation, author);
+        return Optional.of(
+                new Done(
+                        ResponseOp.newBuilder().setResponseTxn(response).build(),
+                        response.getHeader().getRevision()));
+    }
+
+    private void refresh() {
+        try {
+            ApiObject namespace = context.namespace(name);
+            if (namespace.meta().uid().equals(uid)) {
+                state = stateOf(namespace);
+                return;
+            }
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND);
+        }
+        end();
+    }
+
+    private State stateOf(ApiObject namespace) {
+        var key = ByteString.copyFromUtf8(context.objectPrefix() + "/namespaces/" + name);
+        return new State(
+                Operations.modRevision(
+                        key, Compare.CompareResult.EQUAL, namespace.resourceVersion()),
+                namespace.meta().isTerminating());
+    }
+}

@@ -1,0 +1,220 @@
+package io.leme.gateway.keys.space;
+
+import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.kv.Author;
+import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.gateway.keys.store.KeyTranslation;
+import io.leme.gateway.keys.store.LeaseIds;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.SpaceLayout;
+import io.leme.wire.rpc.LeaseGrantRequest;
+import io.leme.wire.rpc.LeaseGrantResponse;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseKeepAliveRequest;
+import io.leme.wire.rpc.LeaseKeepAliveResponse;
+import io.leme.wire.rpc.LeaseLeasesResponse;
+import io.leme.wire.rpc.LeaseStatus;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.leme.wire.rpc.LeaseTimeToLiveResponse;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.ResponseHeader;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.LongUnaryOperator;
+
+/// The leases of one namespace. It owns a lease while it has the lease's record: a key that is
+/// attached to it, and ends with it. Every call that names a lease reads that record first.
+///
+/// Threads: any.
+public final class NamespaceLeases {
+    /// Ends the record of a lease that was granted for one key or lock, and not to a client.
+    private static final String IMPLICIT = " implicit";
+
+    private final SpaceContext context;
+    private final KeyCalls store;
+    private final NamespaceGuard guard;
+    private final SpaceLayout layout;
+    private final LeaseIds ids;
+    private final KeyQuota quota;
+
+    NamespaceLeases(
+            SpaceContext context,
+            NamespaceGuard guard,
+            KeyTranslation translation,
+            KeyQuota quota) {
+        this.context = context;
+        this.store = context.store();
+        this.guard = guard;
+        this.layout = translation.layout();
+        this.ids = translation.leases();
+        this.quota = quota;
+    }
+
+    /// The time to live in the value of a record.
+    static long secondsIn(String record) {
+        return Long.parseLong(record.replace(IMPLICIT, ""));
+    }
+
+    public LeaseGrantResponse grant(LeaseGrantRequest request, KeyCaller caller) {
+        return grant(request, "", caller);
+    }
+
+    /// Grants a lease that [#release] revokes.
+    public LeaseGrantResponse grantImplicit(long seconds, KeyCaller caller) {
+        return grant(LeaseGrantRequest.newBuilder().setTTL(seconds).build(), IMPLICIT, caller);
+    }
+
+    private LeaseGrantResponse grant(LeaseGrantRequest request, String mark, KeyCaller caller) {
+        long id =
+                request.getID() != 0
+                        ? request.getID()
+                        : context.random().nextLong(1, LeaseIds.ORDERED);
+        if (id == LeaseIds.NEVER_GRANTED || record(id).getKvsCount() > 0) {
+            throw KeyErrors.of(ErrorReason.LEASE_EXISTS);
+        }
+        ids.prepareGrant();
+        long stored = ids.stored(id);
+        long seconds =
+                store.write(
+                                LeaseGrpc.getLeaseGrantMethod(),
+                                request.toBuilder().setID(stored).build(),
+                                Author.NONE)
+                        .getTTL();
+        boolean recorded = false;
+        try {
+            long revision =
+                    quota.write(
+                                    Operations.put(
+                                            layout.lease(id),
+                                            ByteString.copyFromUtf8(seconds + mark),
+                                            stored),
+                                    caller.author())
+                            .revision();
+            recorded = true;
+            return LeaseGrantResponse.newBuilder()
+                    .setHeader(header(revision))
+                    .setID(id)
+                    .setTTL(seconds)
+                    .build();
+        } catch (InterruptedException _) {
+            throw KeyErrors.interrupted();
+        } finally {
+            if (!recorded) {
+                Cleanup.attempt(
+                        "revoke a lease that has no record", () -> store.revokeIfPresent(stored));
+            }
+        }
+    }
+
+    /// @return the revision of the store
+    public long revoke(long id, KeyCaller caller) {
+        if (record(id).getKvsCount() == 0) {
+            throw KeyErrors.of(ErrorReason.LEASE_NOT_FOUND);
+        }
+        return store.revoke(ids.stored(id), caller.author());
+    }
+
+    /// Revokes an implicit lease that no key has any more, so that a key which is renewed by new
+    /// leases does not use up the quota. A failure leaves the lease to its expiry.
+    public void release(long id) {
+        if (id == 0) {
+            return;
+        }
+        Cleanup.attempt(
+                "release a lease",
+                () -> {
+                    boolean implicit =
+                            Operations.first(record(id))
+                                    .filter(each ->
+                                            each.getValue().toStringUtf8().endsWith(IMPLICIT))
+                                    .isPresent();
+                    if (implicit
+                            && timeToLive(
+                                                    LeaseTimeToLiveRequest.newBuilder()
+                                                            .setID(id)
+                                                            .setKeys(true)
+                                                            .build())
+                                            .getKeysCount()
+                                    == 0) {
+                        store.revokeIfPresent(ids.stored(id));
+                    }
+                });
+    }
+
+    /// The time to live is 0 if the namespace has no such lease.
+    public LeaseKeepAliveResponse keepAlive(long id) {
+        RangeResponse record = record(id);
+        long seconds =
+                record.getKvsCount() == 0
+                        ? 0
+                        : store.read(
+                                        LeaseGrpc.getLeaseKeepAliveMethod(),
+                                        LeaseKeepAliveRequest.newBuilder()
+                                                .setID(ids.stored(id))
+                                                .build())
+                                .getTTL();
+        return LeaseKeepAliveResponse.newBuilder()
+                .setHeader(header(record.getHeader().getRevision()))
+                .setID(id)
+                .setTTL(seconds)
+                .build();
+    }
+
+    /// The time to live is -1 if the namespace has no such lease.
+    public LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request) {
+        RangeResponse record = record(request.getID());
+        var response =
+                LeaseTimeToLiveResponse.newBuilder()
+                        .setHeader(header(record.getHeader().getRevision()))
+                        .setID(request.getID());
+        if (record.getKvsCount() == 0) {
+            return response.setTTL(-1).build();
+        }
+        LeaseTimeToLiveResponse stored =
+                store.read(
+                        LeaseGrpc.getLeaseTimeToLiveMethod(),
+                        request.toBuilder().setID(ids.stored(request.getID())).build());
+        stored.getKeysList().stream()
+                .filter(layout::isKey)
+                .map(layout::local)
+                .forEach(response::addKeys);
+        return response.setTTL(stored.getTTL()).setGrantedTTL(stored.getGrantedTTL()).build();
+    }
+
+    public LeaseLeasesResponse list() {
+        RangeResponse records =
+                guard.read(Operations.prefix(layout.leases()).setKeysOnly(true).build());
+        var response =
+                LeaseLeasesResponse.newBuilder()
+                        .setHeader(header(records.getHeader().getRevision()));
+        records.getKvsList()
+                .forEach(each ->
+                        response.addLeases(
+                                LeaseStatus.newBuilder().setID(layout.leaseOf(each.getKey()))));
+        return response.build();
+    }
+
+    /// Translates the leases of one operation's puts. One that the namespace lacks becomes one that
+    /// the store lacks, which fails only the branch that runs, as in etcd.
+    LongUnaryOperator attachable() {
+        Map<Long, Long> known = new HashMap<>();
+        return local ->
+                known.computeIfAbsent(
+                        local,
+                        id ->
+                                record(id).getKvsCount() > 0
+                                        ? ids.stored(id)
+                                        : LeaseIds.NEVER_GRANTED);
+    }
+
+    private RangeResponse record(long id) {
+        return guard.read(RangeRequest.newBuilder().setKey(layout.lease(id)).build());
+    }
+
+    private static ResponseHeader header(long revision) {
+        return ResponseHeader.newBuilder().setRevision(revision).build();
+    }
+}

@@ -1,0 +1,194 @@
+package io.leme.gateway.keys.store;
+
+import io.grpc.MethodDescriptor;
+import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
+import io.leme.client.grpc.GrpcKv;
+import io.leme.client.grpc.channel.CallKind;
+import io.leme.client.grpc.channel.ResponseLimit;
+import io.leme.client.grpc.channel.UnaryCalls;
+import io.leme.client.grpc.stream.GrpcWatches;
+import io.leme.client.kv.Author;
+import io.leme.client.watch.WatchListener;
+import io.leme.client.watch.Watcher;
+import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.WorkGate;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseRevokeRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.function.BooleanSupplier;
+
+/// The calls of the store, with stored keys and lease IDs. Each response is charged to the memory
+/// of the request before it is read, and each write passes the gate of resets.
+///
+/// Threads: any.
+public final class KeyCalls {
+    /// A response up to this size is read without a reservation.
+    private static final int SMALL_BYTES = 256 * 1024;
+
+    /// A response is in memory as messages of the store and of the namespace, and encoded.
+    private static final int COPIES = 5;
+
+    /// A key with the largest value that a request can have.
+    private static final int KEY_VALUE_BYTES = 3 << 20;
+
+    private static final MethodDescriptor<TxnRequest, TxnResponse> SMALL_TXN =
+            ResponseLimit.of(KVGrpc.getTxnMethod(), SMALL_BYTES);
+
+    private final LemeClient client;
+    private final UnaryCalls calls;
+    private final boolean writable;
+    private final WorkGate gate;
+    private final MemoryBudget memory;
+    private final BooleanSupplier reliableProgress;
+
+    /// @param reliableProgress whether requested progress never gets ahead of the events
+    public KeyCalls(
+            LemeClient client,
+            boolean writable,
+            WorkGate gate,
+            MemoryBudget memory,
+            BooleanSupplier reliableProgress) {
+        this.client = client;
+        this.calls = ((GrpcKv) client.kv()).calls();
+        this.writable = writable;
+        this.gate = gate;
+        this.memory = memory;
+        this.reliableProgress = reliableProgress;
+    }
+
+    public LemeClient client() {
+        return client;
+    }
+
+    public boolean isWritable() {
+        return writable;
+    }
+
+    public boolean hasReliableProgress() {
+        return reliableProgress.getAsBoolean();
+    }
+
+    public MemoryBudget memory() {
+        return memory;
+    }
+
+    /// Starts a watcher that fails rather than joining a revision that the heap has no room for.
+    public Watcher watch(io.leme.client.watch.WatchRequest request, WatchListener listener) {
+        return ((GrpcWatches) client.watches())
+                .watch(request.withOwnStream(true), listener, memory.totalBytes() / 16);
+    }
+
+    public RangeResponse range(RangeRequest request) {
+        return read(KVGrpc.getRangeMethod(), request);
+    }
+
+    /// Runs a transaction.
+    ///
+    /// @param operation the part of it that decides whether it writes and how much it returns
+    public TxnResponse txn(TxnRequest request, RequestOp operation, Author author) {
+        if (!Operations.isWrite(operation)) {
+            return read(KVGrpc.getTxnMethod(), request);
+        }
+        if (!Operations.any(operation, KeyCalls::returnsKeys)) {
+            return write(SMALL_TXN, request, author);
+        }
+        // A write can't be repeated with more room, so it reserves for the worst case.
+        int limit =
+                (int)
+                        Math.min(
+                                Integer.MAX_VALUE,
+                                Math.max(4L * KEY_VALUE_BYTES, memory.totalBytes() / 16 / COPIES));
+        if (Operations.any(operation, KeyCalls::returnsManyKeys)) {
+            RequestMemory.requireWorkspace(memory.totalBytes() / 16);
+        }
+        try {
+            return write(ResponseLimit.of(KVGrpc.getTxnMethod(), limit), request, author);
+        } catch (StoreException failure) {
+            if (ResponseLimit.exceededBy(failure).isPresent()) {
+                throw new StoreException(
+                        ErrorFamily.UNKNOWN_OUTCOME,
+                        ErrorCode.UNKNOWN,
+                        "etcdserver: the write was applied, but its response is too large");
+            }
+            throw failure;
+        }
+    }
+
+    /// Sends a request that changes nothing. If the response is large, it reserves that much memory
+    /// and sends the request again.
+    public <Q, R> R read(MethodDescriptor<Q, R> method, Q request) {
+        long limit = SMALL_BYTES;
+        while (true) {
+            try {
+                return read(method, request, (int) Math.min(limit, Integer.MAX_VALUE));
+            } catch (StoreException failure) {
+                long bytes = ResponseLimit.exceededBy(failure).orElseThrow(() -> failure);
+                limit = bytes + bytes / 8;
+                RequestMemory.requireWorkspace(COPIES * limit);
+            }
+        }
+    }
+
+    /// @throws StoreException also if the response is larger, see [ResponseLimit#exceededBy]
+    public <Q, R> R read(MethodDescriptor<Q, R> method, Q request, int maxBytes) {
+        return calls.await(
+                ResponseLimit.of(method, maxBytes),
+                request,
+                CallKind.READ,
+                Author.NONE,
+                response -> response);
+    }
+
+    public <Q, R> R write(MethodDescriptor<Q, R> method, Q request, Author author) {
+        if (!writable) {
+            throw ApiErrors.of(StatusReason.FORBIDDEN, "the gateway is read-only");
+        }
+        return gate.write(
+                () -> calls.await(method, request, CallKind.WRITE, author, response -> response));
+    }
+
+    /// Revokes a lease.
+    ///
+    /// @return the revision of the store
+    public long revoke(long storedId, Author author) {
+        var request = LeaseRevokeRequest.newBuilder().setID(storedId).build();
+        return write(LeaseGrpc.getLeaseRevokeMethod(), request, author).getHeader().getRevision();
+    }
+
+    /// Revokes a lease that may have ended already.
+    public void revokeIfPresent(long storedId) {
+        try {
+            var _ = revoke(storedId, Author.NONE);
+        } catch (StoreException failure) {
+            if (!failure.is(ErrorReason.LEASE_NOT_FOUND)) {
+                throw failure;
+            }
+        }
+    }
+
+    private static boolean returnsKeys(RequestOp operation) {
+        return operation.hasRequestRange()
+                || operation.getRequestPut().getPrevKv()
+                || operation.getRequestDeleteRange().getPrevKv();
+    }
+
+    private static boolean returnsManyKeys(RequestOp operation) {
+        RangeRequest range = operation.getRequestRange();
+        DeleteRangeRequest delete = operation.getRequestDeleteRange();
+        return (!range.getRangeEnd().isEmpty() && !range.getCountOnly() && range.getLimit() != 1)
+                || (!delete.getRangeEnd().isEmpty() && delete.getPrevKv());
+    }
+}

@@ -1,0 +1,105 @@
+package io.leme.gateway.keys.store;
+
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
+import io.leme.machinery.meta.status.StatusDetails;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.Map;
+
+/// The failures of calls for keys. They are [StoreException]s where etcd has such an error, and
+/// [ApiException]s elsewhere.
+public final class KeyErrors {
+    /// The Java client takes a write that is refused in these words for one that has not run.
+    private static final String TOO_MANY = "etcdserver: too many ";
+
+    private static final String QUOTA = ": exceeded quota: ";
+
+    private KeyErrors() {}
+
+    public static StoreException rejected(ErrorCode code, String text) {
+        return new StoreException(ErrorFamily.REJECTED, code, text);
+    }
+
+    public static StoreException of(ErrorReason reason) {
+        return rejected(reason.code(), reason.text());
+    }
+
+    public static StoreException exceededQuota(String what, String details) {
+        return rejected(ErrorCode.RESOURCE_EXHAUSTED, TOO_MANY + what + QUOTA + details);
+    }
+
+    public static StoreException tooMany(String what) {
+        return new StoreException(
+                ErrorFamily.NOT_NOW, ErrorCode.RESOURCE_EXHAUSTED, TOO_MANY + what);
+    }
+
+    /// Keeps the interrupt, by which the filters tell a missed deadline from other failures.
+    public static ApiException interrupted() {
+        Thread.currentThread().interrupt();
+        return ApiErrors.serviceUnavailable("the request was cancelled");
+    }
+
+    /// The failure as a tenant may see it. The client's own texts name the members of the store.
+    public static StoreException shown(StoreException failure) {
+        if (failure.text().startsWith("etcdserver: ")
+                || failure.text().startsWith("mvcc: ")
+                || (failure.family() == ErrorFamily.REJECTED
+                        && failure.code() == ErrorCode.UNKNOWN)) {
+            return failure;
+        }
+        return switch (failure.family()) {
+            case REJECTED ->
+                    failure.code() == ErrorCode.RESOURCE_EXHAUSTED
+                            ? of(ErrorReason.REQUEST_TOO_LARGE)
+                            : rejected(failure.code(), "the store has refused the request");
+            case NOT_NOW ->
+                    new StoreException(
+                            failure.family(), ErrorCode.UNAVAILABLE, ErrorReason.NO_LEADER.text());
+            case UNKNOWN_OUTCOME, BROKEN ->
+                    new StoreException(
+                            ErrorFamily.UNKNOWN_OUTCOME,
+                            ErrorCode.UNAVAILABLE,
+                            ErrorReason.TIMED_OUT.text());
+        };
+    }
+
+    /// The failure as REST clients and audit events get it.
+    public static ApiException status(StoreException original) {
+        StoreException failure = shown(original);
+        String text = failure.text().replaceFirst("^etcdserver: (mvcc: )?", "");
+        return switch (failure.family()) {
+            case REJECTED -> ApiErrors.of(reason(failure), text);
+            case NOT_NOW ->
+                    new ApiException(
+                            ApiStatus.failure(
+                                    failure.code() == ErrorCode.RESOURCE_EXHAUSTED
+                                            ? StatusReason.TOO_MANY_REQUESTS
+                                            : StatusReason.SERVICE_UNAVAILABLE,
+                                    text,
+                                    StatusDetails.NONE.withRetryAfter(1)));
+            case UNKNOWN_OUTCOME, BROKEN ->
+                    ApiErrors.timeout(text + "; a write may have been applied");
+        };
+    }
+
+    private static StatusReason reason(StoreException failure) {
+        if (failure.is(ErrorReason.COMPACTED)) {
+            return StatusReason.EXPIRED;
+        }
+        if (failure.is(ErrorReason.REQUEST_TOO_LARGE)) {
+            return StatusReason.REQUEST_ENTITY_TOO_LARGE;
+        }
+        return Map.of(
+                        ErrorCode.NOT_FOUND, StatusReason.NOT_FOUND,
+                        ErrorCode.RESOURCE_EXHAUSTED, StatusReason.FORBIDDEN,
+                        ErrorCode.PERMISSION_DENIED, StatusReason.FORBIDDEN,
+                        ErrorCode.FAILED_PRECONDITION, StatusReason.CONFLICT,
+                        ErrorCode.UNKNOWN, StatusReason.CONFLICT)
+                .getOrDefault(failure.code(), StatusReason.BAD_REQUEST);
+    }
+}

@@ -1,0 +1,90 @@
+package io.leme.gateway.keys.store;
+
+import com.google.protobuf.ByteString;
+import io.leme.client.kv.Author;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.TxnRequest;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Translates the lease IDs of a namespace into those of the store, and back.
+///
+/// Clients may choose IDs, so each namespace needs all of them. They are rotated by a random
+/// offset, which is created with the first lease and which no tenant can read, so none can aim at
+/// the ID of another. The rotation keeps 0, the sign, and the order of all IDs below 2^62, because
+/// transactions can compare them.
+///
+/// Threads: any. The first use of an ID other than 0 reads the store.
+public final class LeaseIds {
+    /// The bound of the IDs that keep their order.
+    public static final long ORDERED = 1L << 62;
+
+    /// A stored ID that is never granted, in the place of a lease that the namespace lacks.
+    public static final long NEVER_GRANTED = Long.MIN_VALUE;
+
+    private static final long UNKNOWN = -1;
+
+    private final KeyCalls store;
+    private final SpaceLayout layout;
+    private final RandomGenerator random;
+    private volatile long offset = UNKNOWN;
+
+    public LeaseIds(KeyCalls store, SpaceLayout layout, RandomGenerator random) {
+        this.store = store;
+        this.layout = layout;
+        this.random = random;
+    }
+
+    /// Makes sure that the offset is stored. To be called before each grant, because a restore or a
+    /// reset may have removed it.
+    public void prepareGrant() {
+        var fresh = ByteString.copyFromUtf8(Long.toString(random.nextLong(ORDERED)));
+        while (!load()) {
+            var create =
+                    TxnRequest.newBuilder()
+                            .addCompare(Operations.createdAt(layout.offset(), 0))
+                            .addSuccess(Operations.put(layout.offset(), fresh, 0))
+                            .build();
+            var _ = store.write(KVGrpc.getTxnMethod(), create, Author.NONE);
+        }
+    }
+
+    /// Has the offset read again.
+    public void forget() {
+        offset = UNKNOWN;
+    }
+
+    public long stored(long local) {
+        return local == 0 ? 0 : rotate(local, offset());
+    }
+
+    public long local(long stored) {
+        return stored == 0 ? 0 : rotate(stored, -offset());
+    }
+
+    /// Without a stored offset no key has a lease, so any will do.
+    private long offset() {
+        long known = offset;
+        return known != UNKNOWN ? known : load() ? Math.max(0, offset) : 0;
+    }
+
+    private boolean load() {
+        Optional<KeyValue> found =
+                Operations.first(
+                        store.range(RangeRequest.newBuilder().setKey(layout.offset()).build()));
+        offset = found.map(each -> Long.parseLong(each.getValue().toStringUtf8())).orElse(UNKNOWN);
+        return found.isPresent();
+    }
+
+    /// Rotates the magnitude within 1 to the greatest `long`.
+    static long rotate(long id, long distance) {
+        if (id < 0) {
+            return id == NEVER_GRANTED ? id : -rotate(-id, distance);
+        }
+        long forward = Math.floorMod(distance, Long.MAX_VALUE);
+        long room = Long.MAX_VALUE - forward;
+        return id > room ? id - room : id + forward;
+    }
+}

@@ -1,0 +1,331 @@
+package io.leme.gateway.keys.watch;
+
+import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.StoreException;
+import io.leme.client.grpc.convert.ByteStringConverter;
+import io.leme.client.kv.Author;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.watch.WatchBatch;
+import io.leme.client.watch.WatchEvent;
+import io.leme.client.watch.WatchListener;
+import io.leme.client.watch.Watcher;
+import io.leme.gateway.keys.store.KeyAmounts;
+import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.KeyTranslation;
+import io.leme.gateway.keys.store.SpaceLayout;
+import io.leme.machinery.clock.WaitLimit;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Follows one namespace with one watch of the store, for its watchers and its quota. It starts
+/// when it is first needed, and again after a failure.
+///
+/// Threads: any. The lock of this object is taken before that of [RecentEvents].
+public final class KeyFeed implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyFeed.class);
+
+    /// The store ignores a request for progress while the watcher catches up.
+    private static final long PROGRESS_MILLIS = 20;
+
+    private final KeyCalls store;
+    private final KeyTranslation translation;
+    private final RecentEvents recent;
+    private final ReentrantLock starting = new ReentrantLock();
+    private volatile @Nullable Run running;
+    private long revision;
+    private boolean closed;
+
+    /// The usage of the namespace at a revision.
+    public record Counted(KeyAmounts usage, long revision) {}
+
+    /// @param limitBytes of the recent events
+    public KeyFeed(KeyCalls store, KeyTranslation translation, LongSupplier limitBytes) {
+        this.store = store;
+        this.translation = translation;
+        this.recent = new RecentEvents(limitBytes);
+    }
+
+    public RecentEvents recent() {
+        return recent;
+    }
+
+    /// Starts the feed unless it runs. Those who wait for events call this regularly.
+    public void ensureRunning() throws InterruptedException {
+        var _ = run();
+    }
+
+    /// Waits until the keys have been counted, which takes a read of all of them after a start.
+    public Counted counted() throws InterruptedException {
+        while (true) {
+            Run run = run();
+            synchronized (this) {
+                while (run.initial == null && run.failure == null) {
+                    wait();
+                }
+                if (run.initial != null) {
+                    return new Counted(run.initial.plus(run.growth), revision);
+                }
+                if (run.failure != null) {
+                    throw run.failure;
+                }
+            }
+        }
+    }
+
+    /// Waits until the feed has reached a revision of the store. Without reliable progress it only
+    /// gets as far as its last event.
+    ///
+    /// @return false after the timeout
+    public boolean await(long wanted, Duration timeout) throws InterruptedException {
+        var limit = new WaitLimit(timeout);
+        while (revision() < wanted) {
+            if (limit.isOver()) {
+                return false;
+            }
+            run().requestProgress();
+            synchronized (this) {
+                if (revision < wanted) {
+                    wait(PROGRESS_MILLIS);
+                }
+            }
+        }
+        return true;
+    }
+
+    public synchronized long revision() {
+        return revision;
+    }
+
+    /// The next events of a watcher, from memory or from the store.
+    ///
+    /// @param beforeRead gets the first revision of a read of the store, and returns the first that
+    ///   may be read
+    public NextEvents take(KeyWatch watch, LongUnaryOperator beforeRead)
+            throws InterruptedException {
+        while (true) {
+            Optional<NextEvents> batch = recent.take(watch);
+            Optional<RecentEvents.Gap> gap =
+                    batch.isPresent() ? Optional.empty() : recent.gap(watch);
+            if (gap.isPresent()) {
+                long oldest = beforeRead.applyAsLong(gap.get().from());
+                if (gap.get().from() < oldest) {
+                    return new NextEvents.Compacted(oldest);
+                }
+
+                batch = Optional.of(read(watch, gap.get()));
+            }
+            if (batch.isPresent()) {
+                return batch.get();
+            }
+        }
+    }
+
+    private NextEvents read(KeyWatch watch, RecentEvents.Gap gap) throws InterruptedException {
+        Run run = run();
+        if (!store.hasReliableProgress() && !run.hasEvents && store.isWritable()) {
+            // Gives the gap an end that the read can see.
+            var touch = PutRequest.newBuilder().setKey(translation.layout().fence()).build();
+            var _ = store.write(KVGrpc.getPutMethod(), touch, Author.NONE);
+        }
+        NextEvents batch = new PastEvents(store, translation, watch, gap).read();
+        if (batch instanceof NextEvents.Events(_, long through)) {
+            recent.filled(watch, through);
+        }
+        return batch;
+    }
+
+    /// Drops old events. To be called every few seconds.
+    ///
+    /// @return the usage, if the feed runs and has counted it
+    public Optional<KeyAmounts> sweep() {
+        recent.sweep();
+        Run run = running;
+        if (run == null) {
+            return Optional.empty();
+        }
+        synchronized (this) {
+            return Optional.ofNullable(run.initial).map(run.growth::plus);
+        }
+    }
+
+    private Run run() throws InterruptedException {
+        Run run = running;
+        if (run != null) {
+            return run;
+        }
+        starting.lockInterruptibly();
+        try {
+            run = running;
+            return run != null ? run : start();
+        } finally {
+            starting.unlock();
+        }
+    }
+
+    private Run start() {
+        SpaceLayout layout = translation.layout();
+        long current =
+                store.range(RangeRequest.newBuilder().setKey(layout.fence()).build())
+                        .getHeader()
+                        .getRevision();
+        var request =
+                io.leme.client.watch.WatchRequest.of(
+                                KeyRange.prefix(ByteStringConverter.fromWire(layout.space())))
+                        .withStartRevision(current + 1)
+                        .withPrevious(true);
+        var run = new Run();
+        synchronized (this) {
+            if (closed || current < revision) {
+                closed = true;
+                throw ApiErrors.serviceUnavailable(
+                        "the keys of the namespace are being read again");
+            }
+            revision = current;
+            recent.skipTo(current);
+            running = run;
+            run.watcher = store.watch(request, run);
+        }
+        Thread.ofVirtual()
+                .name("key-usage")
+                .start(() -> run.count(new UsageScan(store, layout, current)));
+        return run;
+    }
+
+    /// Whether it was closed, or has found the store at an earlier revision than its own.
+    public synchronized boolean isClosed() {
+        return closed;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        Run run = running;
+        if (run != null) {
+            run.onError(new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "closed"));
+        }
+    }
+
+    /// One watch of the store, and the usage since its start. Guarded by the lock of the feed.
+    private final class Run implements WatchListener {
+        private volatile @Nullable Watcher watcher;
+        private volatile boolean hasEvents;
+        private @Nullable KeyAmounts initial;
+        private KeyAmounts growth = KeyAmounts.NONE;
+        private @Nullable StoreException failure;
+
+        void count(UsageScan scan) {
+            try {
+                KeyAmounts usage = scan.count();
+                synchronized (KeyFeed.this) {
+                    initial = usage;
+                    KeyFeed.this.notifyAll();
+                }
+            } catch (StoreException e) {
+                onError(e);
+            }
+        }
+
+        void requestProgress() {
+            Watcher open = watcher;
+            if (open != null && store.hasReliableProgress()) {
+                open.requestProgress();
+            }
+        }
+
+        @Override
+        public void onEvents(WatchBatch batch) {
+            SpaceLayout layout = translation.layout();
+            boolean watched = recent.isWatched();
+            List<KeyEvent> events = new ArrayList<>();
+            KeyAmounts change = KeyAmounts.NONE;
+            for (WatchEvent event : batch.events()) {
+                ByteString key = ByteStringConverter.toWire(event.kv().key());
+                var previous = event.previous();
+                if (previous != null) {
+                    change = change.minus(layout.usage(key, previous.value().size()));
+                } else if (!event.isCreate()) {
+                    onCompacted(event.kv().modRevision());
+                    return;
+                }
+                if (event.type() == WatchEvent.Type.PUT) {
+                    change = change.plus(layout.usage(key, event.kv().value().size()));
+                }
+                if (!layout.isKey(key)) {
+                    if (key.equals(layout.offset())) {
+                        translation.leases().forget();
+                    }
+                } else if (watched) {
+                    events.add(new KeyEvent(event, translation));
+                }
+            }
+            hasEvents = true;
+            advance(
+                    change,
+                    batch.revision(),
+                    watched
+                            ? () -> recent.append(events, batch.revision())
+                            : () -> recent.skipTo(batch.revision()));
+        }
+
+        @Override
+        public void onProgress(long reached) {
+            if (store.hasReliableProgress()) {
+                advance(KeyAmounts.NONE, reached, () -> recent.append(List.of(), reached));
+            }
+        }
+
+        private void advance(KeyAmounts change, long reached, Runnable publish) {
+            synchronized (KeyFeed.this) {
+                if (failure == null) {
+                    growth = growth.plus(change);
+                    revision = Math.max(revision, reached);
+                    publish.run();
+                    KeyFeed.this.notifyAll();
+                }
+            }
+        }
+
+        @Override
+        public void onCompacted(long compactRevision) {
+            onError(new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "compacted"));
+        }
+
+        @Override
+        public void onError(StoreException error) {
+            synchronized (KeyFeed.this) {
+                if (failure != null) {
+                    return;
+                }
+                LOG.debug(
+                        "The watch of {} has ended",
+                        translation.layout().space().toStringUtf8(),
+                        error);
+                // Whatever has ended the feed, the write that waits for it has not been sent.
+                failure =
+                        new StoreException(
+                                ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, error.text());
+                running = null;
+                KeyFeed.this.notifyAll();
+                Watcher open = watcher;
+                if (open != null) {
+                    // Closing may wait for a call of this listener, which needs the lock.
+                    Thread.startVirtualThread(open::close);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.leme.gateway.keys.watch;
+
+import io.leme.client.error.StoreException;
+import io.leme.client.grpc.channel.ResponseLimit;
+import io.leme.gateway.keys.store.KeyAmounts;
+import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.SpaceLayout;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+
+/// Counts the usage of a namespace at a revision, in pages of a bounded size.
+record UsageScan(KeyCalls store, SpaceLayout layout, long revision) {
+    private static final int PAGE_BYTES = 4 << 20;
+    private static final long FIRST_PAGE_KEYS = 1000;
+
+    KeyAmounts count() {
+        KeyAmounts usage = KeyAmounts.NONE;
+        RangeRequest.Builder request =
+                Operations.prefix(layout.space()).setRevision(revision).setLimit(FIRST_PAGE_KEYS);
+        while (true) {
+            RangeResponse page = page(request);
+            for (KeyValue kv : page.getKvsList()) {
+                usage = usage.plus(layout.usage(kv.getKey(), kv.getValue().size()));
+            }
+            if (!page.getMore()) {
+                return usage;
+            }
+            request.setKey(page.getKvsList().getLast().getKey().concat(SpaceLayout.NO_END));
+            if (page.getSerializedSize() < PAGE_BYTES / 4) {
+                request.setLimit(2 * request.getLimit());
+            }
+        }
+    }
+
+    /// Lowers the limit of the request until the page fits.
+    private RangeResponse page(RangeRequest.Builder request) {
+        while (true) {
+            try {
+                return store.read(
+                        KVGrpc.getRangeMethod(),
+                        request.build(),
+                        request.getLimit() == 1 ? Integer.MAX_VALUE : PAGE_BYTES);
+            } catch (StoreException failure) {
+                long bytes = ResponseLimit.exceededBy(failure).orElseThrow(() -> failure);
+                request.setLimit(Math.max(1, request.getLimit() * PAGE_BYTES / bytes / 2));
+            }
+        }
+    }
+}
