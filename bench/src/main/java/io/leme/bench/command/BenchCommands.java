@@ -320,13 +320,14 @@ public final class BenchCommands {
             """
             Runs Kubernetes clients on two gateways and three members under random faults.
             Checks linearizability, lists, watches, the delay of role and policy changes,
-            cluster IPs, node ports, quotas and liveness.
+            cluster IPs, node ports, quotas and liveness. etcd clients check the keys,
+            watches, leases and locks of two namespaces meanwhile.
             $ leme bench verify gateway --faults kill,long-cut
             * --faults LIST  Any of kill, pause, cut, long-cut, partial-cut, delay,
                 connection-reset (default: all).
             * --member-faults = true  Also kill, pause and isolate members of the store.
             ! --no-member-faults  The opposite.
-            --rate N = 200  Maximum requests per second.
+            --rate N = 200  Maximum requests per second for objects, and also for keys.
             """;
 
     private static final String VERIFY_MATRIX =

@@ -12,10 +12,21 @@ import java.util.function.Supplier;
 ///
 /// Clients may add latencies and violations on any thread.
 public class RoundRecorder {
-    private final LatencySeries latencies = new LatencySeries();
-    private final Queue<GuaranteeViolation> violations = new ConcurrentLinkedQueue<>();
+    private final LatencySeries latencies;
+    private final Queue<GuaranteeViolation> violations;
     private final List<FaultSpan> faults = new ArrayList<>();
     private long longestRecoveryNanos;
+
+    public RoundRecorder() {
+        this.latencies = new LatencySeries();
+        this.violations = new ConcurrentLinkedQueue<>();
+    }
+
+    /// A recorder for one part of a round, whose latencies and violations are those of the round.
+    protected RoundRecorder(RoundRecorder round) {
+        this.latencies = round.latencies;
+        this.violations = round.violations;
+    }
 
     public LatencySeries latencies() {
         return latencies;

@@ -1,6 +1,5 @@
 package io.leme.bench.verify.cluster;
 
-import io.grpc.Channel;
 import io.leme.bench.cluster.LinkProxy;
 import io.leme.bench.cluster.MemberAddress;
 import io.leme.bench.cluster.ServerProcess;
@@ -10,7 +9,6 @@ import io.leme.bench.load.Target;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /// A fault *claims* the member while it keeps it from working. Only the holder of the claim starts
 /// and stops it, and a claimed member counts for no quorum that has to serve.
 public final class FaultyMember implements AutoCloseable {
-    private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(100);
     private static final Pattern COMMAND =
             Pattern.compile(
                     "(etcdctl|etcdutl|leme) (member|snapshot) [a-z]+"
@@ -38,13 +35,13 @@ public final class FaultyMember implements AutoCloseable {
     private final Optional<DiskImage> disk;
     private final Optional<ShiftedClock> clock;
     private final Connections connection;
+    private final GrpcEndpoint endpoint;
     private final AtomicBoolean claimed = new AtomicBoolean();
     private volatile ServerProgram program;
     private volatile List<String> flags = List.of();
     private volatile @Nullable ServerProcess process;
     private volatile boolean mayExit;
     private volatile long id;
-    private volatile long reconnectedNanos = System.nanoTime();
 
     /// @param home a directory that does not exist; other files of the member begin with its name
     FaultyMember(FaultyClusterSettings settings, Path home, DiskImage.FileSystemType fileSystem)
@@ -63,6 +60,7 @@ public final class FaultyMember implements AutoCloseable {
                         ? Optional.of(DiskImage.mount(home, fileSystem))
                         : Optional.empty();
         this.connection = Connections.open(Target.plain(List.of(address.clientUrl())), 1);
+        this.endpoint = new GrpcEndpoint(name, connection);
     }
 
     public String name() {
@@ -98,17 +96,8 @@ public final class FaultyMember implements AutoCloseable {
         return peerProxy;
     }
 
-    /// The connection that all clients share. No fault of the network affects it.
-    public Channel channel() {
-        return connection.get(0);
-    }
-
-    /// Connects again if the connection is lost, sooner than by gRPC's growing backoff.
-    void reconnect() {
-        if (System.nanoTime() - reconnectedNanos > RECONNECT_INTERVAL.toNanos()) {
-            reconnectedNanos = System.nanoTime();
-            connection.reconnect();
-        }
+    public GrpcEndpoint endpoint() {
+        return endpoint;
     }
 
     public boolean tryClaim() {

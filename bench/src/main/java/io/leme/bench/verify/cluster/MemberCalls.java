@@ -45,16 +45,8 @@ public record MemberCalls(FaultyMember member) {
         return call(method, request, DEADLINE);
     }
 
-    /// Sends one request, and waits for one response, also if the method has streams.
     public <Q, R> CallOutcome<R> call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
-        try {
-            return new CallOutcome.Answered<>(
-                    ClientCalls.blockingUnaryCall(
-                            member.channel(), method, within(deadline), request));
-        } catch (StatusRuntimeException failure) {
-            member.reconnect();
-            return CallOutcome.failure(failure.getStatus());
-        }
+        return member.endpoint().call(method, request, deadline);
     }
 
     /// A read of one key that nobody writes.
@@ -145,9 +137,9 @@ public record MemberCalls(FaultyMember member) {
         try (OutputStream out = Files.newOutputStream(file)) {
             Iterator<SnapshotResponse> parts =
                     ClientCalls.blockingServerStreamingCall(
-                            member.channel(),
+                            member.endpoint().channel(),
                             MaintenanceGrpc.getSnapshotMethod(),
-                            within(SNAPSHOT_DEADLINE),
+                            CallOptions.DEFAULT.withDeadlineAfter(SNAPSHOT_DEADLINE),
                             SnapshotRequest.getDefaultInstance());
             while (parts.hasNext()) {
                 parts.next().getBlob().writeTo(out);
@@ -156,9 +148,5 @@ public record MemberCalls(FaultyMember member) {
         } catch (StatusRuntimeException failure) {
             return false;
         }
-    }
-
-    private static CallOptions within(Duration deadline) {
-        return CallOptions.DEFAULT.withDeadlineAfter(deadline);
     }
 }

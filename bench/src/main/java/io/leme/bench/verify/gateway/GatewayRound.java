@@ -26,11 +26,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// A round on two gateways and three members.
 ///
 /// @param javaOptions of all servers
-/// @param rate the most requests in a second
+/// @param rate the most requests for objects in a second, and also for keys
 /// @param bound within which a gateway has to serve that reaches a quorum
 public record GatewayRound(
         List<String> javaOptions,
@@ -61,17 +62,26 @@ public record GatewayRound(
             List<FaultyGateway> gateways = start(cluster.clientUrls(), tokens, directory, closer);
             var random = new SplittableRandom(seed);
             var recording = new GatewayRecording();
+            var keys = closer.add(new KeyTraffic(gateways, tokens.tenant, recording));
             var system =
                     new GatewayAvailability(
-                            cluster, new StoreFaults(cluster, directory), gateways, recording);
+                            cluster,
+                            new StoreFaults(cluster, directory),
+                            gateways,
+                            recording,
+                            keys);
 
             try (var traffic =
                     new GatewayTraffic(
                             connect(gateways, tokens, recording, closer),
                             recording,
                             random.split())) {
+                traffic.prepare(bound);
+                keys.start(rate, bound, random.split());
+                keys.compact(cluster, changes);
                 runFaults(system, traffic, duration, random.split());
             }
+            keys.finish(directory);
             GatewayHistory history = recording.history(changes.finish(bound));
             GatewayChecks.violations(history).forEach(recording::add);
             if (recording.hasViolations()) {
@@ -80,8 +90,13 @@ public record GatewayRound(
             return List.of(
                     recording.report(
                             seed,
-                            describe(history),
-                            () -> GatewayAnomaly.injectAll(history, random)));
+                            describe(history, keys),
+                            () ->
+                                    Stream.concat(
+                                                    GatewayAnomaly.injectAll(history, random)
+                                                            .stream(),
+                                                    keys.injectAnomalies())
+                                            .toList()));
         }
     }
 
@@ -128,7 +143,6 @@ public record GatewayRound(
             throws IOException, InterruptedException {
         List<FaultType> types = new ArrayList<>(system.faults().types(memberFaults));
         types.addAll(new GatewayFaults(system.gateways()).types(gatewayFaults));
-        traffic.prepare(bound);
         traffic.start(rate);
         if (new FaultSchedule(types, system, bound, random, system.recording())
                 .run(duration, false)) {
@@ -138,15 +152,16 @@ public record GatewayRound(
     }
 
     /// Includes the amount of data that the checks covered.
-    private static String describe(GatewayHistory history) {
+    private static String describe(GatewayHistory history, KeyTraffic keys) {
         Committed stored = history.committed();
-        return "2 gateways (writes: %d config map, %d service, %d pod, %d rule; %d events)"
+        return "2 gateways (writes: %d config map, %d service, %d pod, %d rule; %d events; %s)"
                 .formatted(
                         stored.configMaps().size(),
                         stored.services().size(),
                         stored.pods().size(),
                         history.tightenings().size(),
-                        history.watches().stream().mapToInt(watch -> watch.events().size()).sum());
+                        history.watches().stream().mapToInt(watch -> watch.events().size()).sum(),
+                        keys.describe());
     }
 
     /// Reports to the fault schedule whether the gateways are serving. One gateway that serves is
@@ -155,7 +170,8 @@ public record GatewayRound(
             FaultyCluster cluster,
             StoreFaults faults,
             List<FaultyGateway> gateways,
-            GatewayRecording recording)
+            GatewayRecording recording,
+            KeyTraffic keys)
             implements SystemUnderFaults {
         @Override
         public boolean isDue() {
@@ -166,8 +182,9 @@ public record GatewayRound(
 
         @Override
         public boolean servedSince(long nanos) {
-            return gateways.stream()
-                    .anyMatch(each -> recording.servedSince(each.toString(), nanos));
+            return keys.servedSince(nanos)
+                    && gateways.stream()
+                            .anyMatch(each -> recording.servedSince(each.toString(), nanos));
         }
 
         @Override

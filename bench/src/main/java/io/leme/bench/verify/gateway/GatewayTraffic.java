@@ -11,8 +11,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
-/// Runs all clients. Most of them stay with one gateway, so that a fault of the other one does not
-/// hold them up.
+/// Runs the clients of objects. Most of them stay with one gateway, so that a fault of the other
+/// one does not hold them up.
 final class GatewayTraffic implements AutoCloseable {
     /// The user whose role is tightened.
     static final String TENANT = "tenant";
@@ -53,9 +53,11 @@ final class GatewayTraffic implements AutoCloseable {
                         ConfigMapClient.NAMESPACE,
                         RuleClient.NAMESPACE,
                         ScarcityClient.NAMESPACE)) {
-            create(
-                    Map.of("/api/v1/namespaces", "{'metadata':{'name':'%s'}}".formatted(namespace)),
-                    bound);
+            createNamespace(namespace, bound);
+        }
+        for (String namespace : KeyTraffic.NAMESPACES) {
+            createNamespace(namespace, bound);
+            create(KeyTraffic.objects(namespace), bound);
         }
         create(RuleClient.objects(), bound);
         create(ScarcityClient.objects(), bound);
@@ -64,6 +66,11 @@ final class GatewayTraffic implements AutoCloseable {
                 throw new IOException(each.administrator().gateway() + " does not know the quota");
             }
         }
+    }
+
+    private void createNamespace(String name, Duration bound)
+            throws IOException, InterruptedException {
+        create(Map.of("/api/v1/namespaces", "{'metadata':{'name':'%s'}}".formatted(name)), bound);
     }
 
     private void create(Map<String, String> objects, Duration bound)

@@ -40,6 +40,7 @@ final class StoreChangeRecorder implements AutoCloseable {
     private final List<StoredChange<Set<String>>> services = new ArrayList<>();
     private final List<StoredChange<Integer>> pods = new ArrayList<>();
     private final CompletableFuture<Committed> committed = new CompletableFuture<>();
+    private volatile long recordedRevision;
 
     StoreChangeRecorder(List<URI> members) {
         store =
@@ -50,6 +51,11 @@ final class StoreChangeRecorder implements AutoCloseable {
         var _ =
                 store.watches()
                         .watch(WatchRequest.of(keys).withStartRevision(1), new ChangeListener());
+    }
+
+    /// The revision up to which the store may be compacted.
+    long recordedRevision() {
+        return recordedRevision;
     }
 
     /// All changes up to now.
@@ -75,6 +81,7 @@ final class StoreChangeRecorder implements AutoCloseable {
 
     private void record(WatchEvent event) {
         String key = event.kv().key().toUtf8();
+        recordedRevision = event.kv().modRevision();
         if (key.startsWith(CONFIG_MAPS)) {
             configMaps.add(
                     change(

@@ -3,7 +3,8 @@
 ///
 /// [GatewayHistory] has the responses that clients received and the changes that the store
 /// committed, and [GatewayChecks] compares the two. A version is a resourceVersion. The store
-/// itself is assumed to be correct, because it has its own campaign.
+/// itself is assumed to be correct, because it has its own campaign. The clients and checks of that
+/// campaign run here on the keys of namespaces ([KeyTraffic]).
 @NullMarked
 package io.leme.bench.verify.gateway;
 

@@ -1,7 +1,7 @@
 package io.leme.bench.verify.store;
 
 import io.grpc.StatusException;
-import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.GrpcEndpoint;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchRequest;
@@ -32,7 +32,7 @@ final class CommitRecorder {
             Thread.sleep(QUIET);
             return;
         }
-        FaultyMember member = caller.anyMember();
+        GrpcEndpoint member = caller.anyMember();
         var all =
                 WatchCreateRequest.newBuilder()
                         .setKey(KeySpan.ALL.key())
@@ -50,7 +50,7 @@ final class CommitRecorder {
         }
     }
 
-    private void add(WatchResponse response, FaultyMember member) {
+    private void add(WatchResponse response, GrpcEndpoint member) {
         long now = System.nanoTime();
         Map<Long, List<Event>> revisions =
                 response.getEventsList().stream()
@@ -60,7 +60,7 @@ final class CommitRecorder {
                                         LinkedHashMap::new,
                                         Collectors.toList()));
         revisions.forEach((revision, events) -> {
-            broken |= revision != recording.recordedRevision() + 1;
+            broken |= !recording.mayFollow(revision);
             if (!broken) {
                 recording.add(new Commit(revision, events, now));
             }

@@ -4,6 +4,7 @@ import io.leme.bench.load.Polling;
 import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.cluster.FaultyCluster;
 import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.GrpcEndpoint;
 import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
@@ -45,7 +46,7 @@ final class FinalStateCheck {
                                 .orElse(member + " does not serve after the last fault"));
             }
         }
-        if (!Polling.until(bound, this::hasNoLeases)) {
+        if (!Polling.until(bound, () -> hasNoLeases(cluster.members().getFirst().endpoint()))) {
             return broken(Guarantee.LEASES, "leases that nobody renews do not expire");
         }
         // A request whose client has given up may still be applied, so a difference has to last.
@@ -55,9 +56,11 @@ final class FinalStateCheck {
         return Optional.empty();
     }
 
-    private boolean hasNoLeases() {
-        return new MemberCalls(cluster.members().getFirst())
-                .call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
+    static boolean hasNoLeases(GrpcEndpoint server) {
+        return server.call(
+                        LeaseGrpc.getLeaseLeasesMethod(),
+                        LeaseLeasesRequest.getDefaultInstance(),
+                        Duration.ofSeconds(2))
                 .value()
                 .filter(list -> list.getLeasesCount() == 0)
                 .isPresent();

@@ -47,6 +47,11 @@ record History(
         return commits.get(Math.toIntExact(revision - baseRevision() - 1));
     }
 
+    /// The commits that have events.
+    List<Commit> changes() {
+        return commits.stream().filter(commit -> !commit.events().isEmpty()).toList();
+    }
+
     /// The highest revision that a compaction may have reached by that time.
     long compactedBy(long nanos) {
         return compactions.stream()
@@ -54,6 +59,10 @@ record History(
                 .mapToLong(Call::request)
                 .max()
                 .orElse(0);
+    }
+
+    History withCommits(List<Commit> others) {
+        return new History(base, others, kvCalls, compactions, watches, leases);
     }
 
     History withKvCalls(List<Call<TxnRequest, TxnResponse>> others) {
@@ -74,7 +83,7 @@ record History(
     void write(Path file, long originNanos) throws IOException {
         Stream<Map.Entry<Long, Object>> lines =
                 Stream.concat(
-                        commits.stream().map(commit -> Map.entry(commit.receivedNanos(), commit)),
+                        changes().stream().map(commit -> Map.entry(commit.receivedNanos(), commit)),
                         Stream.concat(kvCalls.stream(), compactions.stream())
                                 .map(call -> Map.entry(call.invoked(), call)));
         try (Writer out = Files.newBufferedWriter(file)) {

@@ -17,7 +17,8 @@ final class HistoryChecks {
         return Stream.of(
                         new LinearizabilityCheck(history, keys, firstSeen).run(),
                         new WatchCheck(history, keys).run(),
-                        new LeaseCheck(history, keys, firstSeen).run())
+                        new LeaseCheck(history, keys, firstSeen).run(),
+                        new LockCheck(history, keys).run())
                 .flatMap(List::stream)
                 .toList();
     }

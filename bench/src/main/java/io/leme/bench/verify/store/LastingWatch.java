@@ -29,7 +29,7 @@ final class LastingWatch implements AutoCloseable {
     LastingWatch(FaultyMember member, Recording recording, Duration bound) {
         this.member = member;
         this.process = member.process();
-        this.stream = new MemberWatchStream(member);
+        this.stream = new MemberWatchStream(member.endpoint());
         this.recording = recording;
         this.bound = bound;
     }

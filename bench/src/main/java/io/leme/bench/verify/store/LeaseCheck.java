@@ -4,20 +4,16 @@ import com.google.protobuf.ByteString;
 import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
-import io.leme.wire.rpc.TxnRequest;
-import io.leme.wire.rpc.TxnResponse;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Checks that no lease ended before the time that its client was promised, that all its keys ended
-/// with it in one revision, and that a lock had one holder at a time.
+/// Checks that no lease ended before the time that its client was promised, and that all its keys
+/// ended with it in one revision.
 final class LeaseCheck {
     private final History history;
     private final RecordedKeySpace keys;
@@ -45,7 +41,7 @@ final class LeaseCheck {
     }
 
     List<GuaranteeViolation> run() {
-        for (Commit commit : history.commits()) {
+        for (Commit commit : history.changes()) {
             if (commit.events().getFirst().getType() == Event.EventType.PUT) {
                 checkPut(commit);
             } else if (isMadeByStore(commit)) {
@@ -53,7 +49,6 @@ final class LeaseCheck {
             }
         }
         history.leases().forEach(this::checkAnswers);
-        history.kvCalls().forEach(this::checkLockHolder);
         return violations;
     }
 
@@ -111,32 +106,6 @@ final class LeaseCheck {
                                 "kept keys after its revocation");
                     }
                 });
-    }
-
-    /// A client writes the guarded key if it was given the lock and its key still exists. That key
-    /// then has to be the oldest of the lock.
-    private void checkLockHolder(Call<TxnRequest, TxnResponse> call) {
-        Optional<TxnResponse> response = call.outcome().value().filter(TxnResponse::getSucceeded);
-        if (response.isEmpty() || call.request().getCompareCount() == 0) {
-            return;
-        }
-        ByteString key = call.request().getCompare(0).getKey();
-        if (KeyLayout.isLockKey(key)) {
-            keys
-                    .at(
-                            response.get().getHeader().getRevision(),
-                            KeySpan.ofPrefix(KeyLayout.LOCK + "/"))
-                    .stream()
-                    .min(Comparator.comparingLong(KeyValue::getCreateRevision))
-                    .filter(holder -> !holder.getKey().equals(key))
-                    .ifPresent(holder ->
-                            violations.add(
-                                    Guarantee.LOCKS.broken(
-                                            call.returned(),
-                                            holder.getKey().toStringUtf8()
-                                                    + " held the lock when "
-                                                    + call)));
-        }
     }
 
     private Set<ByteString> keysOf(long lease, long revision) {

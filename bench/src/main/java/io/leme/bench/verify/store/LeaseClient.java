@@ -47,7 +47,7 @@ record LeaseClient(RoamingCaller caller, Recording recording, RandomGenerator ra
         });
     }
 
-    /// Takes the lock, and writes the guarded key if it still has the lock.
+    /// Takes the lock, and writes the guarded key twice if it still has the lock.
     void holdLock() {
         withLease(lease -> {
             var request =
@@ -64,6 +64,7 @@ record LeaseClient(RoamingCaller caller, Recording recording, RandomGenerator ra
             }
             writeGuarded(key.get());
             caller.pause(HOLDING);
+            writeGuarded(key.get());
             if (random.nextInt(LOCKS_FOR_ONE_ABANDONED) > 0) {
                 lease.release(System.nanoTime());
                 var _ =

@@ -51,7 +51,7 @@ final class LinearizabilityCheck {
                                     Guarantee.LINEARIZABILITY.broken(
                                             call.returned(), text + ": " + call)));
         }
-        for (Commit commit : history.commits()) {
+        for (Commit commit : history.changes()) {
             if (!explained.contains(commit.revision())
                     && !LeaseCheck.isMadeByStore(commit)
                     && !failed.takeCauseOf(commit, firstSeen.firstNanos(commit.revision()))) {

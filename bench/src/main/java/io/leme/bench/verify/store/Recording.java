@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Thread-safe.
 final class Recording extends RoundRecorder {
     private final RangeResponse base;
+    private final boolean hasGaps;
     private final Queue<Commit> commits = new ConcurrentLinkedQueue<>();
     private final Queue<Call<TxnRequest, TxnResponse>> kvCalls = new ConcurrentLinkedQueue<>();
     private final Queue<Call<Long, CompactionResponse>> compactions = new ConcurrentLinkedQueue<>();
@@ -29,7 +30,18 @@ final class Recording extends RoundRecorder {
 
     /// @param base all keys before the clients begin
     Recording(RangeResponse base) {
+        this(base, new RoundRecorder(), false);
+    }
+
+    /// The recording of a namespace, which shares the revisions of its store with others.
+    Recording(RangeResponse base, RoundRecorder round) {
+        this(base, round, true);
+    }
+
+    private Recording(RangeResponse base, RoundRecorder round, boolean hasGaps) {
+        super(round);
         this.base = base;
+        this.hasGaps = hasGaps;
         this.recordedRevision = baseRevision();
         this.seenRevision = new AtomicLong(baseRevision());
     }
@@ -104,7 +116,16 @@ final class Recording extends RoundRecorder {
         compactions.add(call);
     }
 
+    /// Whether the next events may have this revision.
+    boolean mayFollow(long revision) {
+        return hasGaps ? revision > recordedRevision : revision == recordedRevision + 1;
+    }
+
+    /// Records the revisions of a gap before it as commits without events.
     void add(Commit commit) {
+        for (long skipped = recordedRevision + 1; skipped < commit.revision(); skipped++) {
+            commits.add(new Commit(skipped, List.of(), commit.receivedNanos()));
+        }
         commits.add(commit);
         recordedRevision = commit.revision();
     }

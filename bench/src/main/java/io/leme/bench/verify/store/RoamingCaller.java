@@ -2,8 +2,7 @@ package io.leme.bench.verify.store;
 
 import io.grpc.MethodDescriptor;
 import io.leme.bench.verify.cluster.CallOutcome;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.MemberCalls;
+import io.leme.bench.verify.cluster.GrpcEndpoint;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseOp;
@@ -17,7 +16,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// Sends the calls of one client. It switches to a random member after a failure and from time to
-/// time, so that paused and isolated members keep receiving requests.
+/// time, so that paused and isolated members keep receiving requests. For the clients of a
+/// namespace, the members are gateways.
 final class RoamingCaller {
     /// The time that a member that hangs costs a client.
     private static final Duration DEADLINE = Duration.ofMillis(1500);
@@ -25,26 +25,26 @@ final class RoamingCaller {
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
     private static final int MEAN_CALLS_AT_ONE_MEMBER = 40;
 
-    private final Supplier<List<FaultyMember>> members;
+    private final Supplier<List<GrpcEndpoint>> members;
     private final Recording recording;
     private final RandomGenerator random;
-    private FaultyMember member;
+    private GrpcEndpoint member;
 
     RoamingCaller(
-            Supplier<List<FaultyMember>> members, Recording recording, RandomGenerator random) {
+            Supplier<List<GrpcEndpoint>> members, Recording recording, RandomGenerator random) {
         this.members = members;
         this.recording = recording;
         this.random = random;
         this.member = anyMember();
     }
 
-    FaultyMember anyMember() {
-        List<FaultyMember> all = members.get();
+    GrpcEndpoint anyMember() {
+        List<GrpcEndpoint> all = members.get();
         return all.get(random.nextInt(all.size()));
     }
 
     /// False for a member of a cluster from which the clients have moved away.
-    boolean mayUse(FaultyMember candidate) {
+    boolean mayUse(GrpcEndpoint candidate) {
         return members.get().contains(candidate);
     }
 
@@ -53,7 +53,7 @@ final class RoamingCaller {
         if (!mayUse(member)) {
             member = anyMember();
         }
-        CallOutcome<R> outcome = new MemberCalls(member).call(method, request, DEADLINE);
+        CallOutcome<R> outcome = member.call(method, request, DEADLINE);
         var call = new Call<>(member.name(), invoked, System.nanoTime(), request, outcome);
         recording.latencies().add(invoked, call.returned(), outcome.isAnswered());
         if (!outcome.isAnswered() || random.nextInt(MEAN_CALLS_AT_ONE_MEMBER) == 0) {

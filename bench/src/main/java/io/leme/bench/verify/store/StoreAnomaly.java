@@ -1,13 +1,16 @@
 package io.leme.bench.verify.store;
 
+import com.google.protobuf.ByteString;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.cluster.CallOutcome;
 import io.leme.wire.kv.Event;
+import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,7 +32,16 @@ enum StoreAnomaly {
     DROPPED_EVENT(Guarantee.WATCHES),
 
     /// A renewal is confirmed, and the lease expires all the same.
-    EARLY_EXPIRY(Guarantee.LEASES);
+    EARLY_EXPIRY(Guarantee.LEASES),
+
+    /// A client that still waits for the lock is told that it has it, and writes.
+    SECOND_HOLDER(Guarantee.LOCKS),
+
+    /// The first holder of the lock writes after a later one, with its old fencing token.
+    STALE_HOLDER(Guarantee.LOCKS),
+
+    /// The write of another namespace shows in this one.
+    FOREIGN_WRITE(Guarantee.LINEARIZABILITY);
 
     private final Guarantee guarantee;
 
@@ -55,6 +67,8 @@ enum StoreAnomaly {
             case LOST_WRITE -> lostWrite(history, random);
             case DROPPED_EVENT -> droppedEvent(history, random);
             case EARLY_EXPIRY -> earlyExpiry(history, random);
+            case SECOND_HOLDER, STALE_HOLDER -> wrongHolder(history, random);
+            case FOREIGN_WRITE -> foreignWrite(history, random);
         };
     }
 
@@ -142,7 +156,7 @@ enum StoreAnomaly {
     private static Optional<History> earlyExpiry(History history, RandomGenerator random) {
         var keys = new RecordedKeySpace(history);
         var expiries = new HashMap<Long, Long>();
-        for (Commit commit : history.commits()) {
+        for (Commit commit : history.changes()) {
             Event first = commit.events().getFirst();
             if (LeaseCheck.isMadeByStore(commit) && first.getType() == Event.EventType.DELETE) {
                 keys.at(commit.revision() - 1, first.getKv().getKey())
@@ -160,6 +174,50 @@ enum StoreAnomaly {
                                 OptionalLong.empty(),
                                 lease.revokedAtRevision());
         return changeOne(history.leases(), fits, renewed, random).map(history::withLeases);
+    }
+
+    private Optional<History> wrongHolder(History history, RandomGenerator random) {
+        var locks = new LockCheck(history, new RecordedKeySpace(history));
+        List<LockCheck.GuardedWrite> writes = locks.guardedWrites();
+        var others = new IdentityHashMap<Call<TxnRequest, TxnResponse>, ByteString>();
+        for (LockCheck.GuardedWrite write : writes) {
+            ByteString other =
+                    this == SECOND_HOLDER
+                            ? locks.queueAt(write.revision()).getLast()
+                            : writes.getFirst().lockKey();
+            if (!other.equals(write.lockKey())) {
+                others.put(write.call(), other);
+            }
+        }
+        UnaryOperator<Call<TxnRequest, TxnResponse>> byOther =
+                call -> {
+                    TxnRequest.Builder txn = call.request().toBuilder();
+                    txn.getCompareBuilder(0).setKey(others.get(call));
+                    return new Call<>(
+                            call.member(),
+                            call.invoked(),
+                            call.returned(),
+                            txn.build(),
+                            call.outcome());
+                };
+        return changeOne(history.kvCalls(), others::containsKey, byOther, random)
+                .map(history::withKvCalls);
+    }
+
+    private static Optional<History> foreignWrite(History history, RandomGenerator random) {
+        UnaryOperator<Commit> filled =
+                gap -> {
+                    var kv =
+                            KeyValue.newBuilder()
+                                    .setKey(KeyLayout.bytes("foreign"))
+                                    .setModRevision(gap.revision());
+                    return new Commit(
+                            gap.revision(),
+                            List.of(Event.newBuilder().setKv(kv).build()),
+                            gap.receivedNanos());
+                };
+        return changeOne(history.commits(), commit -> commit.events().isEmpty(), filled, random)
+                .map(history::withCommits);
     }
 
     private static boolean hasEvents(WatchRecord.Delivery delivery) {

@@ -117,7 +117,7 @@ public record StoreRound(
                         bound,
                         random.split(),
                         recording);
-        try (var traffic = new Traffic(cluster::members, recording, rate, random.split())) {
+        try (var traffic = Traffic.onStore(cluster::members, recording, rate, random.split())) {
             boolean served = schedule.run(duration, everyKind && origin.isEmpty());
             traffic.stop();
             if (served) {
@@ -133,19 +133,19 @@ public record StoreRound(
                                                 run.history(),
                                                 run.snapshot().orElseThrow().leastRevision(),
                                                 base)),
-                        directory);
+                        directory.resolve("history.log"));
         String title = describe(cluster.settings()) + (origin.isPresent() ? ", restored" : "");
         var report = recording.report(seed, title, () -> StoreAnomaly.injectAll(history, random));
         return new ClusterRun(report, history, faults.snapshot());
     }
 
-    /// Records the violations of the history, and writes it to the directory if there are any.
+    /// Records the violations of the history, and writes it to the file if there are any.
     ///
     /// @param baseCheck of the keys with which the history begins
     static History check(
             Recording recording,
             Function<RangeResponse, Optional<GuaranteeViolation>> baseCheck,
-            Path directory)
+            Path file)
             throws IOException {
         History history = recording.history();
         // A cluster that has stopped serving may have left the last revisions unrecorded.
@@ -154,7 +154,7 @@ public record StoreRound(
         }
         baseCheck.apply(history.base()).ifPresent(recording::add);
         if (recording.hasViolations()) {
-            history.write(directory.resolve("history.log"), recording.latencies().startNanos());
+            history.write(file, recording.latencies().startNanos());
         }
         return history;
     }

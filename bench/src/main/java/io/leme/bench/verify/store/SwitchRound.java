@@ -67,7 +67,7 @@ public final class SwitchRound implements FaultCampaign.Round {
             recording = new Recording(StoreRound.readAll(pair.source().cluster(), settings.bound));
             long end = System.nanoTime() + duration.toNanos();
             try (var traffic =
-                    new Traffic(pair::serving, recording, settings.rate, random.split())) {
+                    Traffic.onStore(pair::serving, recording, settings.rate, random.split())) {
                 traffic.writeDirectly(() -> pair.source().members());
                 do {
                     if (counts.switches > 0) {
@@ -88,7 +88,9 @@ public final class SwitchRound implements FaultCampaign.Round {
         }
         total.add(counts);
         progress.accept("seed " + seed + ": " + counts);
-        History history = StoreRound.check(recording, _ -> Optional.empty(), directory);
+        History history =
+                StoreRound.check(
+                        recording, _ -> Optional.empty(), directory.resolve("history.log"));
         String title =
                 "%s of %d and leme of %d"
                         .formatted(settings.first.program().name(), source.size(), follower.size());

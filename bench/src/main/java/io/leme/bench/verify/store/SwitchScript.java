@@ -183,7 +183,7 @@ final class SwitchScript {
     /// only as a follower.
     void checkFence() throws IOException, InterruptedException {
         for (FaultyMember member : pair.source().members()) {
-            var caller = new RoamingCaller(() -> List.of(member), recording, random);
+            var caller = new RoamingCaller(() -> List.of(member.endpoint()), recording, random);
             await(member + " does not respond", () -> new MemberCalls(member).status().isPresent());
             var _ = caller.send(Traffic.directWrite(recording));
             await(member + " does not tell its revision", () -> checkRevision(member));

@@ -3,6 +3,7 @@ package io.leme.bench.verify.store;
 import com.google.protobuf.ByteString;
 import io.leme.bench.verify.ClientThreads;
 import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.GrpcEndpoint;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.KVGrpc;
@@ -11,10 +12,11 @@ import io.leme.wire.rpc.TxnResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/// Runs all clients of a round on a store.
+/// Runs all clients of a round on a store, or on a namespace.
 final class Traffic implements AutoCloseable {
     /// Many clients share the rate, because most of them wait for a member that is paused or cut
     /// off.
@@ -32,7 +34,7 @@ final class Traffic implements AutoCloseable {
     private static final Duration COMPACTION_INTERVAL = Duration.ofSeconds(2);
     private static final int MAX_REVISIONS_KEPT = 1500;
 
-    private final Supplier<List<FaultyMember>> members;
+    private final Supplier<List<GrpcEndpoint>> members;
     private final Recording recording;
     private final SplittableRandom seeds;
     private final ClientThreads clients;
@@ -42,7 +44,7 @@ final class Traffic implements AutoCloseable {
     ///
     /// @param rate the most requests for keys in a second
     Traffic(
-            Supplier<List<FaultyMember>> members,
+            Supplier<List<GrpcEndpoint>> members,
             Recording recording,
             int rate,
             SplittableRandom seeds) {
@@ -64,14 +66,28 @@ final class Traffic implements AutoCloseable {
                 () ->
                         new WatchClient(caller(), recording, seeds.split(), clients::isStopped)
                                 ::watchOnOneStream);
-        start(1, this::compactionClient);
+    }
+
+    /// Starts the clients of a store, of which one compacts it.
+    static Traffic onStore(
+            Supplier<List<FaultyMember>> members,
+            Recording recording,
+            int rate,
+            SplittableRandom seeds) {
+        var traffic = new Traffic(endpoints(members), recording, rate, seeds);
+        traffic.compact(traffic.members, List.of(recording), () -> Long.MAX_VALUE);
+        return traffic;
+    }
+
+    static Supplier<List<GrpcEndpoint>> endpoints(Supplier<List<FaultyMember>> members) {
+        return () -> members.get().stream().map(FaultyMember::endpoint).toList();
     }
 
     /// Adds clients that have stayed at the source. They only write, because a fenced source serves
     /// stale reads.
     void writeDirectly(Supplier<List<FaultyMember>> source) {
         for (int i = 0; i < DIRECT_CLIENTS; i++) {
-            var caller = new RoamingCaller(source, recording, seeds.split());
+            var caller = new RoamingCaller(endpoints(source), recording, seeds.split());
             clients.repeat(() -> {
                 var _ = caller.send(directWrite(recording));
                 caller.pause(KV_PAUSE);
@@ -104,12 +120,20 @@ final class Traffic implements AutoCloseable {
         };
     }
 
-    private ClientThreads.Step compactionClient() {
-        RoamingCaller caller = caller();
+    /// Adds a client that compacts only revisions that all recordings have.
+    ///
+    /// @param limit of the revisions, besides
+    void compact(
+            Supplier<List<GrpcEndpoint>> store, List<Recording> recordings, LongSupplier limit) {
+        var caller = new RoamingCaller(store, recording, seeds.split());
         RandomGenerator random = seeds.split();
-        return () -> {
+        clients.repeat(() -> {
             caller.pause(COMPACTION_INTERVAL);
-            long revision = recording.recordedRevision() - random.nextInt(MAX_REVISIONS_KEPT);
+            long recorded =
+                    recordings.stream()
+                            .mapToLong(Recording::recordedRevision)
+                            .reduce(limit.getAsLong(), Math::min);
+            long revision = recorded - random.nextInt(MAX_REVISIONS_KEPT);
             if (revision > recording.baseRevision() && !clients.isStopped()) {
                 var request =
                         CompactionRequest.newBuilder()
@@ -117,15 +141,16 @@ final class Traffic implements AutoCloseable {
                                 .setPhysical(random.nextBoolean());
                 Call<?, CompactionResponse> call =
                         caller.call(KVGrpc.getCompactMethod(), request.build());
-                recording.addCompaction(
+                var compaction =
                         new Call<>(
                                 call.member(),
                                 call.invoked(),
                                 call.returned(),
                                 revision,
-                                call.outcome()));
+                                call.outcome());
+                recordings.forEach(each -> each.addCompaction(compaction));
             }
-        };
+        });
     }
 
     private static int scaled(int clients, int rate) {

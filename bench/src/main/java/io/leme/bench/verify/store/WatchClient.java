@@ -1,7 +1,7 @@
 package io.leme.bench.verify.store;
 
 import io.grpc.StatusException;
-import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.bench.verify.cluster.GrpcEndpoint;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchProgressRequest;
 import io.leme.wire.rpc.WatchRequest;
@@ -31,7 +31,7 @@ record WatchClient(
     private static final long ALL_WATCHES = -1;
 
     void watchOnOneStream() throws InterruptedException {
-        FaultyMember member = caller.anyMember();
+        GrpcEndpoint member = caller.anyMember();
         List<WatchCreateRequest> requests =
                 LongStream.rangeClosed(1, random.nextInt(MAX_WATCHES) + 1)
                         .mapToObj(this::request)

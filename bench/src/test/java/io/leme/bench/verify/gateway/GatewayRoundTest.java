@@ -3,6 +3,7 @@ package io.leme.bench.verify.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.fault.FaultKind;
 import java.nio.file.Path;
@@ -37,6 +38,9 @@ class GatewayRoundTest {
         RoundReport report = round.run(1, Duration.ofSeconds(5), directory).getFirst();
 
         assertThat(report.passed()).as(report.summary()).isTrue();
-        assertThat(report.anomalies()).isNotEmpty();
+        assertThat(report.anomalies())
+                .extracting(InjectedAnomaly::name)
+                .contains("foreign write in team-a", "lost write in team-b")
+                .anyMatch(name -> !name.contains(" in team-"));
     }
 }

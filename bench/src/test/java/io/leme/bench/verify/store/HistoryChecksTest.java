@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.wire.rpc.Compare;
+import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchResponse;
@@ -157,6 +159,31 @@ class HistoryChecksTest {
     }
 
     @Test
+    void aGuardedWriteWithoutAResponseNeedsTheLockToo() {
+        script.apply(put("lock/7", "", 7));
+        script.apply(put("lock/8", "", 8));
+        script.fail(guardedBy("lock/8"), "timed out");
+        assertCorrect();
+
+        script.apply(guardedBy("lock/8"));
+        assertBroken("locks", "lock/7 held the lock");
+    }
+
+    @Test
+    void aGapHidesNoAcknowledgedWrite() {
+        script.gap();
+        script.call(put("data/a", "1", 0));
+        script.gap();
+        script.call(range(KeyLayout.everything()));
+        script.watch(progress(2), script.events(3), progress(4));
+        assertCorrect();
+
+        var written = ResponseOp.newBuilder().setResponsePut(PutResponse.getDefaultInstance());
+        script.answer(put("data/a", "2", 0), Transactions.of(HistoryScript.header(4), written));
+        assertBroken("linearizability", "the history has another write");
+    }
+
+    @Test
     void aRestoredClusterHasARevisionThatTheSnapshotMayHave() {
         script.call(put("data/a", "1", 0));
         RangeResponse atTwo =
@@ -184,6 +211,13 @@ class HistoryChecksTest {
         script.apply(delete(LEASED));
         script.call(range(KeyLayout.everything()));
         script.watch(script.events(2), script.events(3));
+        script.gap();
+        script.lease(8, 0);
+        script.apply(put("lock/8", "", 8));
+        script.apply(put("lock/9", "", 9));
+        script.call(guardedBy("lock/8"));
+        script.apply(delete(KeySpan.of(KeyLayout.bytes("lock/8"))));
+        script.call(guardedBy("lock/9"));
         assertCorrect();
 
         assertThat(StoreAnomaly.injectAll(script.history(), new SplittableRandom(1)))

@@ -53,6 +53,11 @@ final class HistoryScript {
         return effect.response().toBuilder().setHeader(header(revision())).build();
     }
 
+    /// An object or another namespace takes a revision.
+    void gap() {
+        commits.add(new Commit(revision() + 1, List.of(), ++now));
+    }
+
     void call(TxnRequest request) {
         long invoked = ++now;
         var answer = new CallOutcome.Answered<>(apply(request));

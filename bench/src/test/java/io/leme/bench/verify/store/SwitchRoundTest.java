@@ -76,7 +76,7 @@ class SwitchRoundTest {
                             new SwitchCounts(),
                             directory,
                             new SplittableRandom(1));
-            try (var _ = new Traffic(pair::serving, recording, RATE, new SplittableRandom(1))) {
+            try (var _ = Traffic.onStore(pair::serving, recording, RATE, new SplittableRandom(1))) {
                 script.run();
             }
             assertThat(recording.report(1, "", List::of).violations()).isEmpty();
