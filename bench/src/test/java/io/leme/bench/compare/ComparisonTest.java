@@ -53,6 +53,19 @@ class ComparisonTest {
         assertThat(results.samples()).hasSize(2).allMatch(s -> s.measurement().failures() == 0);
     }
 
+    @Test
+    void aGatewayServesItsEditorAndIsLeftOutWhereMembersAreDisturbed()
+            throws IOException, InterruptedException {
+        var gateway = ServerProgram.gateway(ShortLivedJvm.options());
+
+        Results results = compare(List.of(gateway), "rest-put:1:8", "failover:3:8", "watch:1:2:3");
+
+        assertThat(results.problems()).isEmpty();
+        assertThat(results.scenarios()).hasSize(2).noneMatch(title -> title.contains("failover"));
+        assertThat(results.samples()).hasSize(4).allMatch(s -> s.measurement().failures() == 0);
+        assertThat(directory).as("data of ended servers").isEmptyDirectory();
+    }
+
     private void assertMeasuredInTurn(List<ServerProgram> programs)
             throws IOException, InterruptedException {
         List<String> names = programs.stream().map(ServerProgram::name).toList();
