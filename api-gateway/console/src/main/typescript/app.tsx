@@ -1,18 +1,20 @@
 import { type ComponentChildren, Fragment, h } from "preact";
-import { useEffect, useErrorBoundary } from "preact/hooks";
+import { useEffect, useErrorBoundary, useState } from "preact/hooks";
 import { ApiError, connected, session } from "./api/client";
 import { discover } from "./api/kinds";
+import { namespaceToOpen } from "./api/namespace-keys";
 import { signOut } from "./api/session";
 import { isBehind } from "./api/stores";
 import { ClusterPage } from "./cluster/cluster-page";
 import { KeysPage } from "./keys/keys-page";
+import { NamespaceKeysPage } from "./keys/namespace-keys-page";
 import { BARE_STORE, SERVER } from "./model/backend";
 import { hashOf, PAGES, type Route } from "./model/route";
 import { SignIn } from "./sign-in";
 import { StorePage } from "./store/store-page";
 import { HistoryPage } from "./history/history-page";
-import { useLoaded, useObservable } from "./ui/hooks";
-import { route } from "./ui/navigation";
+import { useLoaded, useObservable, useTask } from "./ui/hooks";
+import { amend, route } from "./ui/navigation";
 import { Notice, Pending } from "./ui/notices";
 import { closePanel } from "./ui/panel";
 import { switchTheme, theme } from "./ui/theme";
@@ -67,9 +69,26 @@ function SourceLag() {
 
 function GatewayPage(props: { route: Route }) {
   const { value, error } = useLoaded("discovery", discover, { everyMillis: 30_000 });
+  const landing = useLanding();
   if (props.route.page === "store") return <StorePage {...props} />;
+  if (props.route.page === "keys") return <NamespaceKeysPage {...props} />;
+  if (landing) return <Pending />;
   const Page = props.route.page === "timeline" ? HistoryPage : ClusterPage;
   return value ? <Page {...props} discovery={value} /> : <Pending error={error} />;
+}
+
+/** Opens on the keys if the address names no page and there are no pods. True until it is known. */
+function useLanding(): boolean {
+  const [landing, setLanding] = useState(!location.hash);
+  useTask(async (signal) => {
+    if (!landing) return;
+    const namespace = await namespaceToOpen(signal).catch(() => undefined);
+    if (namespace && !location.hash && !signal.aborted) {
+      amend({ page: "keys", namespace: namespace === "default" ? "" : namespace });
+    }
+    setLanding(false);
+  }, []);
+  return landing;
 }
 
 /** An exception while a page is drawn would otherwise freeze the whole console. */

@@ -19,13 +19,14 @@ const MARKUP = `<img src=x onerror="alert(1)"><b>a,b=c?#&amp;`;
 
 test("the link signs in and leaves the address, and the session outlasts a reload", async () => {
   await page.goto(leme.link);
-  await page.getByText("No pods").waitFor();
+  await page.getByText("No keys").waitFor();
   assert.ok(!page.url().includes("token"));
   await page.reload();
-  await page.getByText("No pods").waitFor();
+  await page.getByText("No keys").waitFor();
 });
 
 test("an app that is deployed appears in the live table", async () => {
+  await open("cluster");
   await leme.call("POST", "/api/v1/namespaces", { metadata: { name: "shop" } });
   await leme.call("POST", DEPLOYMENTS, deployment("web", 3));
   await leme.call("POST", DEPLOYMENTS, deployment("cart", 4));

@@ -9,12 +9,13 @@ const SHOP = "/api/v1/namespaces/shop";
 await leme.call("POST", "/api/v1/namespaces", { metadata: { name: "shop" } });
 await leme.call("POST", `${SHOP}/configmaps`, { metadata: { name: "prices" }, data: { a: "אב" } });
 await page.goto(leme.link);
-await page.getByText("No pods").waitFor();
+await page.getByText("No keys").waitFor();
 
 /** Lets a service account read a resource in `shop`, or the namespaces of the cluster. */
 async function grant(namespace: string, name: string, resource: string) {
   const metadata = { name: `${name}-${resource}` };
-  const rules = [{ apiGroups: [""], resources: [resource], verbs: ["get", "list", "watch"] }];
+  const apiGroups = [resource === "keys" ? "kv.leme.io" : ""];
+  const rules = [{ apiGroups, resources: [resource], verbs: ["get", "list", "watch"] }];
   await leme.call("POST", `${RBAC}/clusterroles`, { metadata, rules });
   const path = resource === "namespaces" ? "clusterrolebindings" : "namespaces/shop/rolebindings";
   await leme.call("POST", `${RBAC}/${path}`, {
@@ -49,6 +50,20 @@ for (const [source, signedIn] of Object.entries({
     expectFailures(problems, /status of 403/);
   });
 }
+
+test("a user of the keys of one namespace lands on them", async () => {
+  await leme.call("PUT", "/kv/shop/colour", "green");
+  const tab = await signIn("shop", "eva", ["keys"]);
+  await tab
+    .getByRole("row")
+    .filter({ hasText: /colour.*green/ })
+    .waitFor();
+  await tab.getByRole("textbox", { name: "Namespace" }).fill("default");
+  await tab.keyboard.press("Enter");
+  await tab.getByText("You may not see this").waitFor();
+  await tab.context().close();
+  expectFailures(problems, /status of 403/);
+});
 
 test("another user is asked for it, and is refused only a kind of their own choice", async () => {
   const tab = await signIn("default", "dan", ["configmaps"]);

@@ -3,13 +3,19 @@ import { type Kind, listNamespaces } from "./kinds";
 
 const MAX_LISTED_NAMESPACES = 20;
 
+type Resource = Pick<Kind, "group" | "resource">;
+
 type Rule = Partial<Record<"verbs" | "apiGroups" | "resources" | "resourceNames", string[]>>;
 
 /**
  * Finds the first of the kinds that the user may list, and where. Without a chosen namespace it
  * tries the likely ones, because no request tells in which namespaces a user has rights.
  */
-export async function findListable(kinds: Kind[], chosen: string, signal: AbortSignal) {
+export async function findListable<K extends Resource>(
+  kinds: K[],
+  chosen: string,
+  signal: AbortSignal,
+) {
   const namespaces = chosen ? [chosen] : await likelyNamespaces(signal);
   const rules = await Promise.all(namespaces.map((each) => rulesIn(each, signal)));
   for (const kind of kinds) {
@@ -40,7 +46,7 @@ async function rulesIn(namespace: string, signal: AbortSignal) {
   return status.resourceRules;
 }
 
-function allowsList({ verbs, apiGroups, resources, resourceNames }: Rule, kind: Kind): boolean {
+function allowsList({ verbs, apiGroups, resources, resourceNames }: Rule, kind: Resource): boolean {
   const has = (name: string, names: string[] = []) => names.includes(name) || names.includes("*");
   const matches = has("list", verbs) && has(kind.group, apiGroups) && has(kind.resource, resources);
   return matches && !resourceNames?.length;

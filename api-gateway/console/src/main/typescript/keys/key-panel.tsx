@@ -1,6 +1,6 @@
 import { Fragment, h } from "preact";
 import { useMemo } from "preact/hooks";
-import { type KeyChange, storeRequest } from "../api/keys";
+import { type KeyChange, type KeyValue, storeRequest, type Value } from "../api/keys";
 import { ChangeTime, ChangeType } from "../history/change-parts";
 import { hashOf, type Route } from "../model/route";
 import { formatBytes } from "../model/units";
@@ -19,18 +19,7 @@ export function KeyPanel({ route }: { route: Route }) {
       {found ? (
         <div class="panel-body">
           {found.value ? (
-            <>
-              <Facts
-                facts={[
-                  ["Size", formatBytes(found.value.size)],
-                  ["Version", found.version],
-                  ["Revision", found.revision],
-                  ["Lease", found.lease],
-                ]}
-              />
-              {found.value.size > 0 && <pre class="yaml value">{displayed(found.value)}</pre>}
-              {isCut(found.value) && <p class="muted">Only the first 64 KiB are shown.</p>}
-            </>
+            <PresentValue found={found} value={found.value} />
           ) : (
             <p class="callout warn">This key does not exist now.</p>
           )}
@@ -41,6 +30,23 @@ export function KeyPanel({ route }: { route: Route }) {
         <Pending error={error} />
       )}
     </Panel>
+  );
+}
+
+export function PresentValue({ found, value }: { found: Partial<KeyValue>; value: Value }) {
+  return (
+    <>
+      <Facts
+        facts={[
+          ["Size", formatBytes(value.size)],
+          ["Version", found.version],
+          ["Revision", found.revision],
+          ["Lease", found.lease],
+        ]}
+      />
+      {value.size > 0 && <pre class="yaml value">{displayed(value)}</pre>}
+      {isCut(value) && <p class="muted">Only the first 64 KiB are shown.</p>}
+    </>
   );
 }
 

@@ -1,4 +1,4 @@
-import { Fragment, h } from "preact";
+import { type ComponentChildren, Fragment, h } from "preact";
 import { type KeyChange, type KeyPage, type KeyRow, storeRequest } from "../api/keys";
 import { ChangeTime, ChangeType } from "../history/change-parts";
 import { hashOf, type Route } from "../model/route";
@@ -25,31 +25,36 @@ export function KeysPage({ route }: { route: Route }) {
           field="view"
           names={["Present", "Changes", "Deletions"]}
         />
-        <button
-          aria-disabled={!prefix}
-          onClick={() => enter(prefix.replace(/(^\/)?[^/]*\/?$/, ""))}
-        >
-          Up
-        </button>
-        <input
-          key={prefix}
-          id="filter"
-          type="search"
-          aria-label="Prefix"
-          placeholder="Type a prefix, and press Enter"
-          autocomplete="off"
-          spellcheck={false}
-          defaultValue={prefix}
-          onKeyDown={(event) => {
-            if (event.key === "Enter") enter(event.currentTarget.value);
-          }}
-        />
+        <PrefixInput prefix={prefix} />
       </div>
       {view === "changes" || view === "deletions" ? (
         <Changes route={route} view={view} />
       ) : (
         <Present route={route} />
       )}
+    </>
+  );
+}
+
+export function PrefixInput({ prefix }: { prefix: string }) {
+  return (
+    <>
+      <button aria-disabled={!prefix} onClick={() => enter(prefix.replace(/(^\/)?[^/]*\/?$/, ""))}>
+        Up
+      </button>
+      <input
+        key={prefix}
+        id="filter"
+        type="search"
+        aria-label="Prefix"
+        placeholder="Type a prefix, and press Enter"
+        autocomplete="off"
+        spellcheck={false}
+        defaultValue={prefix}
+        onKeyDown={(event) => {
+          if (event.key === "Enter") enter(event.currentTarget.value);
+        }}
+      />
     </>
   );
 }
@@ -86,6 +91,7 @@ function Present({ route }: { route: Route }) {
         { title: "Revision", width: "110px", cell: ({ revision }) => revision },
       ]}
       open={route.open}
+      panel={route.open && <KeyPanel key={route.open} route={route} />}
       onOpen={({ key, count }) =>
         count === undefined ? navigate({ open: key, at: "" }) : enter(key)
       }
@@ -122,12 +128,13 @@ function Changes({ route, view }: { route: Route; view: "changes" | "deletions" 
         },
       ]}
       open={route.open && route.at}
+      panel={route.open && <KeyPanel key={route.open} route={route} />}
       onOpen={({ change }) => navigate({ open: change.key, at: change.position })}
     />
   );
 }
 
-function KeyName({ name, prefix }: { name: string; prefix: string }) {
+export function KeyName({ name, prefix }: { name: string; prefix: string }) {
   const shared = name.startsWith(prefix) ? prefix : "";
   return (
     <span title={name}>
@@ -137,7 +144,7 @@ function KeyName({ name, prefix }: { name: string; prefix: string }) {
   );
 }
 
-function KeyTable<T extends { key: string }>(props: {
+export function KeyTable<T extends { key: string }>(props: {
   route: Route;
   label: string;
   loaded: Loaded<KeyPage<T>>;
@@ -145,6 +152,9 @@ function KeyTable<T extends { key: string }>(props: {
   open: string;
   onOpen: (row: T) => void;
   total?: string;
+  /** Below the notice that there are no rows. */
+  hint?: string;
+  panel: ComponentChildren;
 }) {
   const { route, label } = props;
   const { value, error } = props.loaded;
@@ -154,17 +164,17 @@ function KeyTable<T extends { key: string }>(props: {
         <Grid
           {...props}
           rows={value?.items ?? []}
-          query={[label, route.prefix, route.from].join(" ")}
+          query={[label, route.namespace, route.prefix, route.from].join(" ")}
         >
           {value ? (
             <Notice title={`No ${label.toLowerCase()}`}>
-              {value.next && "The next page searches older changes."}
+              {props.hint ?? (value.next && "The next page searches older changes.")}
             </Notice>
           ) : (
             <Pending error={error} />
           )}
         </Grid>
-        {route.open && <KeyPanel key={route.open} route={route} />}
+        {props.panel}
       </div>
       <Footer>
         {value && error && <Status tone="bad">Out of date: {error.message}</Status>}

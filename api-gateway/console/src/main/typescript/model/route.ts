@@ -2,7 +2,9 @@ import { BARE_STORE } from "./backend";
 
 type Page = "store" | "cluster" | "timeline" | "keys";
 
-export const PAGES: Page[] = BARE_STORE ? ["store", "keys"] : ["store", "cluster", "timeline"];
+export const PAGES: Page[] = BARE_STORE
+  ? ["store", "keys"]
+  : ["store", "cluster", "timeline", "keys"];
 const HOME = BARE_STORE ? "store" : "cluster";
 
 const EMPTY = {

@@ -29,13 +29,18 @@ export function Tabs(props: {
   );
 }
 
-/** A choice among the namespaces, or a text field if they are many or may not be listed. */
-export function NamespaceSelect({ value, disabled }: { value: string; disabled: boolean }) {
+/**
+ * A choice among the namespaces, or a text field if they are many or may not be listed. With
+ * `single` it does not offer all of them, and a choice leads to the first page of rows.
+ */
+export function NamespaceSelect(props: { value: string; disabled: boolean; single?: boolean }) {
+  const { value, disabled, single } = props;
   const { value: list, error } = useLoaded("namespaces", (signal) => listNamespaces(500, signal), {
     everyMillis: 10_000,
   });
   const names = new Set([...(list?.items ?? []).map(({ metadata }) => metadata.name), value]);
-  const choose = (namespace: string) => navigate({ namespace, open: "", tab: "" });
+  const choose = (namespace: string) =>
+    navigate({ namespace, open: "", tab: "", ...(single && { from: "" }) });
   return (
     <label>
       Namespace
@@ -43,7 +48,7 @@ export function NamespaceSelect({ value, disabled }: { value: string; disabled: 
         <input
           key={value}
           defaultValue={value}
-          placeholder="All namespaces"
+          placeholder={single ? "default" : "All namespaces"}
           disabled={disabled}
           onChange={(event) => choose(event.currentTarget.value.trim())}
         />
@@ -53,7 +58,7 @@ export function NamespaceSelect({ value, disabled }: { value: string; disabled: 
           disabled={disabled}
           onChange={(event) => choose(event.currentTarget.value)}
         >
-          <option value="">All namespaces</option>
+          {!single && <option value="">All namespaces</option>}
           {[...names].filter(Boolean).map((name) => (
             <option key={name} value={name}>
               {name}

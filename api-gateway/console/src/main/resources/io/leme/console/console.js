@@ -1,7 +1,7 @@
 // Generated from src/main/typescript by "npm run build". Do not edit.
 
 // src/main/typescript/main.tsx
-import { h as h28, options as options2, render } from "preact";
+import { h as h29, options as options2, render } from "preact";
 
 // src/main/typescript/model/backend.ts
 var BARE_STORE = typeof document !== "undefined" && document.body.dataset.backend === "store";
@@ -201,8 +201,8 @@ async function signOut() {
 }
 
 // src/main/typescript/app.tsx
-import { Fragment as Fragment17, h as h27 } from "preact";
-import { useEffect as useEffect4, useErrorBoundary } from "preact/hooks";
+import { Fragment as Fragment18, h as h28 } from "preact";
+import { useEffect as useEffect4, useErrorBoundary, useState as useState12 } from "preact/hooks";
 
 // src/main/typescript/api/kinds.ts
 var HISTORY_GROUP = "history.leme.io";
@@ -272,6 +272,79 @@ function selectorText({ matchLabels = {}, matchExpressions = [] }) {
   return [...Object.entries(matchLabels).map((label) => label.join("=")), ...expressions].join();
 }
 
+// src/main/typescript/api/rights.ts
+var MAX_LISTED_NAMESPACES = 20;
+async function findListable(kinds, chosen, signal) {
+  const namespaces = chosen ? [chosen] : await likelyNamespaces(signal);
+  const rules = await Promise.all(namespaces.map((each) => rulesIn(each, signal)));
+  for (const kind of kinds) {
+    const namespace = namespaces.find((_, i) => rules[i]?.some((rule) => allowsList(rule, kind)));
+    if (namespace) return { kind, namespace };
+  }
+  return null;
+}
+async function likelyNamespaces(signal) {
+  const list = await listNamespaces(MAX_LISTED_NAMESPACES, signal).catch(() => void 0);
+  return [
+    // `leme console` puts the namespace of the kubeconfig's context into its link.
+    new URLSearchParams(location.search).get("namespace") ?? "",
+    /^system:serviceaccount:([^:]+):/.exec(session.value?.user ?? "")?.[1] ?? "",
+    "default",
+    ...(list?.items ?? []).map(({ metadata }) => metadata.name)
+  ].filter(Boolean);
+}
+async function rulesIn(namespace, signal) {
+  const apiVersion = "authorization.k8s.io/v1";
+  const body = JSON.stringify({ apiVersion, kind: "SelfSubjectRulesReview", spec: { namespace } });
+  const { status } = await json(
+    `/apis/${apiVersion}/selfsubjectrulesreviews`,
+    { method: "POST", body, signal }
+  );
+  return status.resourceRules;
+}
+function allowsList({ verbs, apiGroups, resources, resourceNames }, kind) {
+  const has = (name, names = []) => names.includes(name) || names.includes("*");
+  const matches = has("list", verbs) && has(kind.group, apiGroups) && has(kind.resource, resources);
+  return matches && !resourceNames?.length;
+}
+
+// src/main/typescript/api/namespace-keys.ts
+var PAGE_KEYS = 100;
+var MAX_SHOWN_BYTES = 64 << 10;
+var KEYS = { group: "kv.leme.io", resource: "keys" };
+async function listKeys({ namespace, prefix, from }, signal) {
+  const query = { prefix, limit: String(PAGE_KEYS), continue: from };
+  const path = withQuery(`/kv/${encodeURIComponent(namespace)}/`, query);
+  const page = await json(path, { signal });
+  return { items: page.items.map(rowOf), next: page.continue };
+}
+function rowOf(item) {
+  const bytes = item.valueBase64 ? Uint8Array.from(atob(item.valueBase64), (byte) => byte.charCodeAt(0)) : new TextEncoder().encode(item.value);
+  const shown = Array.from(bytes.subarray(0, MAX_SHOWN_BYTES), (byte) => String.fromCharCode(byte));
+  return {
+    key: item.key ?? atob(item.keyBase64 ?? "").replace(
+      /[^ -~]|\\/g,
+      (byte) => `\\x${byte.charCodeAt(0).toString(16).padStart(2, "0")}`
+    ),
+    revision: String(item.modRevision),
+    version: item.version,
+    lease: item.lease,
+    value: { size: bytes.length, base64: btoa(shown.join("")) },
+    text: item.value
+  };
+}
+async function namespaceToOpen(signal) {
+  const hasPods = (scope) => json(`/api/v1${scope}/pods?limit=1`, { signal }).then(
+    ({ items }) => items.length > 0,
+    () => void 0
+  );
+  const anywhere = await hasPods("");
+  if (anywhere) return void 0;
+  const namespace = (await findListable([KEYS], "", signal))?.namespace;
+  if (namespace === void 0 || anywhere === false) return namespace;
+  return await hasPods(`/namespaces/${encodeURIComponent(namespace)}`) ? void 0 : namespace;
+}
+
 // src/main/typescript/api/stores.ts
 function isFollower(store) {
   return store.follow !== void 0 && store.follow.phase !== "PROMOTED";
@@ -298,7 +371,7 @@ import { Fragment as Fragment7, h as h13 } from "preact";
 import { h as h2 } from "preact";
 
 // src/main/typescript/model/route.ts
-var PAGES = BARE_STORE ? ["store", "keys"] : ["store", "cluster", "timeline"];
+var PAGES = BARE_STORE ? ["store", "keys"] : ["store", "cluster", "timeline", "keys"];
 var HOME = BARE_STORE ? "store" : "cluster";
 var EMPTY = {
   /** The `id` of a kind. */
@@ -564,18 +637,19 @@ function Tabs(props) {
     name
   )));
 }
-function NamespaceSelect({ value, disabled }) {
+function NamespaceSelect(props) {
+  const { value, disabled, single } = props;
   const { value: list, error } = useLoaded("namespaces", (signal) => listNamespaces(500, signal), {
     everyMillis: 1e4
   });
   const names = /* @__PURE__ */ new Set([...(list?.items ?? []).map(({ metadata }) => metadata.name), value]);
-  const choose = (namespace) => navigate({ namespace, open: "", tab: "" });
+  const choose = (namespace) => navigate({ namespace, open: "", tab: "", ...single && { from: "" } });
   return /* @__PURE__ */ h2("label", null, "Namespace", list?.metadata.continue || error?.transient === false ? /* @__PURE__ */ h2(
     "input",
     {
       key: value,
       defaultValue: value,
-      placeholder: "All namespaces",
+      placeholder: single ? "default" : "All namespaces",
       disabled,
       onChange: (event) => choose(event.currentTarget.value.trim())
     }
@@ -586,7 +660,7 @@ function NamespaceSelect({ value, disabled }) {
       disabled,
       onChange: (event) => choose(event.currentTarget.value)
     },
-    /* @__PURE__ */ h2("option", { value: "" }, "All namespaces"),
+    !single && /* @__PURE__ */ h2("option", { value: "" }, "All namespaces"),
     [...names].filter(Boolean).map((name) => /* @__PURE__ */ h2("option", { key: name, value: name }, name))
   ));
 }
@@ -938,7 +1012,7 @@ function formatSeconds(seconds) {
 
 // src/main/typescript/ui/footer.tsx
 import { h as h4 } from "preact";
-var KEYS = [
+var KEYS2 = [
   ["/", "filter"],
   ["\u2191 \u2193", "move"],
   ["Enter", "open"],
@@ -946,7 +1020,7 @@ var KEYS = [
   [PAGES.map((_, index) => index + 1).join(" "), "pages"]
 ];
 function Footer({ children }) {
-  return /* @__PURE__ */ h4("footer", null, children, /* @__PURE__ */ h4("span", { class: "keys" }, KEYS.map(([key, action]) => /* @__PURE__ */ h4("span", null, /* @__PURE__ */ h4("kbd", null, key), " ", action))));
+  return /* @__PURE__ */ h4("footer", null, children, /* @__PURE__ */ h4("span", { class: "keys" }, KEYS2.map(([key, action]) => /* @__PURE__ */ h4("span", null, /* @__PURE__ */ h4("kbd", null, key), " ", action))));
 }
 
 // src/main/typescript/ui/notices.tsx
@@ -1293,44 +1367,6 @@ function RecentChanges({ route: route2, kind, moment, version }) {
 // src/main/typescript/cluster/refused-list.tsx
 import { h as h11 } from "preact";
 import { useLayoutEffect as useLayoutEffect5 } from "preact/hooks";
-
-// src/main/typescript/api/rights.ts
-var MAX_LISTED_NAMESPACES = 20;
-async function findListable(kinds, chosen, signal) {
-  const namespaces = chosen ? [chosen] : await likelyNamespaces(signal);
-  const rules = await Promise.all(namespaces.map((each) => rulesIn(each, signal)));
-  for (const kind of kinds) {
-    const namespace = namespaces.find((_, i) => rules[i]?.some((rule) => allowsList(rule, kind)));
-    if (namespace) return { kind, namespace };
-  }
-  return null;
-}
-async function likelyNamespaces(signal) {
-  const list = await listNamespaces(MAX_LISTED_NAMESPACES, signal).catch(() => void 0);
-  return [
-    // `leme console` puts the namespace of the kubeconfig's context into its link.
-    new URLSearchParams(location.search).get("namespace") ?? "",
-    /^system:serviceaccount:([^:]+):/.exec(session.value?.user ?? "")?.[1] ?? "",
-    "default",
-    ...(list?.items ?? []).map(({ metadata }) => metadata.name)
-  ].filter(Boolean);
-}
-async function rulesIn(namespace, signal) {
-  const apiVersion = "authorization.k8s.io/v1";
-  const body = JSON.stringify({ apiVersion, kind: "SelfSubjectRulesReview", spec: { namespace } });
-  const { status } = await json(
-    `/apis/${apiVersion}/selfsubjectrulesreviews`,
-    { method: "POST", body, signal }
-  );
-  return status.resourceRules;
-}
-function allowsList({ verbs, apiGroups, resources, resourceNames }, kind) {
-  const has = (name, names = []) => names.includes(name) || names.includes("*");
-  const matches = has("list", verbs) && has(kind.group, apiGroups) && has(kind.resource, resources);
-  return matches && !resourceNames?.length;
-}
-
-// src/main/typescript/cluster/refused-list.tsx
 function RefusedList(props) {
   const { route: route2, kind } = props;
   const others = route2.kind ? [] : props.kinds.filter(({ namespaced }) => namespaced);
@@ -1558,17 +1594,20 @@ function KeyPanel({ route: route2 }) {
   const { value: found, error } = useLoaded(...storeRequest("value", { key: route2.open }), {
     everyMillis: 2e3
   });
-  return /* @__PURE__ */ h14(Panel, { kicker: "Key", title: route2.open }, found ? /* @__PURE__ */ h14("div", { class: "panel-body" }, found.value ? /* @__PURE__ */ h14(Fragment8, null, /* @__PURE__ */ h14(
+  return /* @__PURE__ */ h14(Panel, { kicker: "Key", title: route2.open }, found ? /* @__PURE__ */ h14("div", { class: "panel-body" }, found.value ? /* @__PURE__ */ h14(PresentValue, { found, value: found.value }) : /* @__PURE__ */ h14("p", { class: "callout warn" }, "This key does not exist now."), /* @__PURE__ */ h14("h3", null, "Versions"), /* @__PURE__ */ h14(Versions, { route: route2, revision: found.revision })) : /* @__PURE__ */ h14(Pending, { error }));
+}
+function PresentValue({ found, value }) {
+  return /* @__PURE__ */ h14(Fragment8, null, /* @__PURE__ */ h14(
     Facts,
     {
       facts: [
-        ["Size", formatBytes(found.value.size)],
+        ["Size", formatBytes(value.size)],
         ["Version", found.version],
         ["Revision", found.revision],
         ["Lease", found.lease]
       ]
     }
-  ), found.value.size > 0 && /* @__PURE__ */ h14("pre", { class: "yaml value" }, displayed(found.value)), isCut(found.value) && /* @__PURE__ */ h14("p", { class: "muted" }, "Only the first 64 KiB are shown.")) : /* @__PURE__ */ h14("p", { class: "callout warn" }, "This key does not exist now."), /* @__PURE__ */ h14("h3", null, "Versions"), /* @__PURE__ */ h14(Versions, { route: route2, revision: found.revision })) : /* @__PURE__ */ h14(Pending, { error }));
+  ), value.size > 0 && /* @__PURE__ */ h14("pre", { class: "yaml value" }, displayed(value)), isCut(value) && /* @__PURE__ */ h14("p", { class: "muted" }, "Only the first 64 KiB are shown."));
 }
 function Versions({ route: route2, revision }) {
   const request = storeRequest("versions", { key: route2.open, from: route2.at });
@@ -1601,14 +1640,10 @@ function KeysPage({ route: route2 }) {
       field: "view",
       names: ["Present", "Changes", "Deletions"]
     }
-  ), /* @__PURE__ */ h15(
-    "button",
-    {
-      "aria-disabled": !prefix,
-      onClick: () => enter(prefix.replace(/(^\/)?[^/]*\/?$/, ""))
-    },
-    "Up"
-  ), /* @__PURE__ */ h15(
+  ), /* @__PURE__ */ h15(PrefixInput, { prefix })), view === "changes" || view === "deletions" ? /* @__PURE__ */ h15(Changes, { route: route2, view }) : /* @__PURE__ */ h15(Present, { route: route2 }));
+}
+function PrefixInput({ prefix }) {
+  return /* @__PURE__ */ h15(Fragment9, null, /* @__PURE__ */ h15("button", { "aria-disabled": !prefix, onClick: () => enter(prefix.replace(/(^\/)?[^/]*\/?$/, "")) }, "Up"), /* @__PURE__ */ h15(
     "input",
     {
       key: prefix,
@@ -1623,7 +1658,7 @@ function KeysPage({ route: route2 }) {
         if (event.key === "Enter") enter(event.currentTarget.value);
       }
     }
-  )), view === "changes" || view === "deletions" ? /* @__PURE__ */ h15(Changes, { route: route2, view }) : /* @__PURE__ */ h15(Present, { route: route2 }));
+  ));
 }
 function enter(prefix) {
   navigate({ prefix, from: "", open: "", at: "" });
@@ -1656,6 +1691,7 @@ function Present({ route: route2 }) {
         { title: "Revision", width: "110px", cell: ({ revision }) => revision }
       ],
       open: route2.open,
+      panel: route2.open && /* @__PURE__ */ h15(KeyPanel, { key: route2.open, route: route2 }),
       onOpen: ({ key, count }) => count === void 0 ? navigate({ open: key, at: "" }) : enter(key),
       total: loaded.value && countOf(loaded.value.count, "key")
     }
@@ -1690,6 +1726,7 @@ function Changes({ route: route2, view }) {
         }
       ],
       open: route2.open && route2.at,
+      panel: route2.open && /* @__PURE__ */ h15(KeyPanel, { key: route2.open, route: route2 }),
       onOpen: ({ change }) => navigate({ open: change.key, at: change.position })
     }
   );
@@ -1706,19 +1743,61 @@ function KeyTable(props) {
     {
       ...props,
       rows: value?.items ?? [],
-      query: [label, route2.prefix, route2.from].join(" ")
+      query: [label, route2.namespace, route2.prefix, route2.from].join(" ")
     },
-    value ? /* @__PURE__ */ h15(Notice, { title: `No ${label.toLowerCase()}` }, value.next && "The next page searches older changes.") : /* @__PURE__ */ h15(Pending, { error })
-  ), route2.open && /* @__PURE__ */ h15(KeyPanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h15(Footer, null, value && error && /* @__PURE__ */ h15(Status, { tone: "bad" }, "Out of date: ", error.message), props.total && /* @__PURE__ */ h15("span", { id: "count" }, props.total), value?.partial && /* @__PURE__ */ h15(Status, { tone: "warn" }, "Only the keys that you may read"), route2.from && /* @__PURE__ */ h15("a", { href: hashOf({ ...route2, from: "" }) }, "First page"), value?.next && /* @__PURE__ */ h15("a", { href: hashOf({ ...route2, from: value.next }) }, "Next page")));
+    value ? /* @__PURE__ */ h15(Notice, { title: `No ${label.toLowerCase()}` }, props.hint ?? (value.next && "The next page searches older changes.")) : /* @__PURE__ */ h15(Pending, { error })
+  ), props.panel), /* @__PURE__ */ h15(Footer, null, value && error && /* @__PURE__ */ h15(Status, { tone: "bad" }, "Out of date: ", error.message), props.total && /* @__PURE__ */ h15("span", { id: "count" }, props.total), value?.partial && /* @__PURE__ */ h15(Status, { tone: "warn" }, "Only the keys that you may read"), route2.from && /* @__PURE__ */ h15("a", { href: hashOf({ ...route2, from: "" }) }, "First page"), value?.next && /* @__PURE__ */ h15("a", { href: hashOf({ ...route2, from: value.next }) }, "Next page")));
+}
+
+// src/main/typescript/keys/namespace-keys-page.tsx
+import { Fragment as Fragment10, h as h16 } from "preact";
+var MAX_CELL_CHARACTERS = 200;
+function NamespaceKeysPage({ route: route2 }) {
+  const { prefix, from } = route2;
+  const namespace = route2.namespace || "default";
+  const loaded = useLoaded(
+    JSON.stringify([namespace, prefix, from]),
+    (signal) => listKeys({ namespace, prefix, from }, signal),
+    { everyMillis: 3e3 }
+  );
+  const page = loaded.value;
+  const open = page?.items.find(({ key }) => key === route2.open);
+  return /* @__PURE__ */ h16(Fragment10, null, /* @__PURE__ */ h16("div", { class: "toolbar" }, /* @__PURE__ */ h16(NamespaceSelect, { value: namespace, disabled: false, single: true }), /* @__PURE__ */ h16(PrefixInput, { prefix })), /* @__PURE__ */ h16(
+    KeyTable,
+    {
+      route: route2,
+      label: "Keys",
+      loaded,
+      columns: [
+        {
+          title: "Key",
+          width: "minmax(180px, 2fr)",
+          cell: ({ key }) => /* @__PURE__ */ h16(KeyName, { name: key, prefix })
+        },
+        {
+          title: "Value",
+          width: "minmax(120px, 3fr)",
+          cell: ({ text, value }) => text?.slice(0, MAX_CELL_CHARACTERS) ?? /* @__PURE__ */ h16("span", { class: "muted" }, formatBytes(value.size))
+        },
+        { title: "Revision", width: "110px", cell: ({ revision }) => revision },
+        { title: "Expires", width: "110px", cell: ({ lease }) => lease && "with lease" }
+      ],
+      open: route2.open,
+      onOpen: ({ key }) => navigate({ open: key }),
+      total: page && countOf(page.items.length, "key") + (page.next || from ? " on this page" : ""),
+      hint: `Write one with: leme kv put ${prefix}colour red -n ${namespace}`,
+      panel: open && /* @__PURE__ */ h16(Panel, { key: open.key, kicker: `Key in ${namespace}`, title: open.key }, /* @__PURE__ */ h16("div", { class: "panel-body" }, /* @__PURE__ */ h16(PresentValue, { found: open, value: open.value })))
+    }
+  ));
 }
 
 // src/main/typescript/sign-in.tsx
-import { Fragment as Fragment10, h as h16 } from "preact";
+import { Fragment as Fragment11, h as h17 } from "preact";
 import { useState as useState5 } from "preact/hooks";
 function SignIn() {
   const reason = useObservable(signInReason);
   const [token, setToken] = useState5("");
-  return /* @__PURE__ */ h16("main", { class: "sign-in" }, /* @__PURE__ */ h16(
+  return /* @__PURE__ */ h17("main", { class: "sign-in" }, /* @__PURE__ */ h17(
     "form",
     {
       onSubmit: (event) => {
@@ -1726,10 +1805,10 @@ function SignIn() {
         void signInWithToken(token.trim());
       }
     },
-    /* @__PURE__ */ h16("img", { src: "icon.svg", alt: "", width: 40, height: 40 }),
-    /* @__PURE__ */ h16("h1", null, "Sign in to Leme"),
-    reason && /* @__PURE__ */ h16("p", { class: "callout warn", role: "alert" }, reason),
-    BARE_STORE ? /* @__PURE__ */ h16("p", { class: "muted" }, "Start ", /* @__PURE__ */ h16("code", null, "leme console"), " again, and open the link that it prints.") : /* @__PURE__ */ h16(Fragment10, null, /* @__PURE__ */ h16("p", { class: "muted" }, "Open the link that ", /* @__PURE__ */ h16("code", null, "leme console"), " prints, or paste a token that the gateway accepts. The console can do what that user may do."), /* @__PURE__ */ h16("label", null, "Bearer token", /* @__PURE__ */ h16(
+    /* @__PURE__ */ h17("img", { src: "icon.svg", alt: "", width: 40, height: 40 }),
+    /* @__PURE__ */ h17("h1", null, "Sign in to Leme"),
+    reason && /* @__PURE__ */ h17("p", { class: "callout warn", role: "alert" }, reason),
+    BARE_STORE ? /* @__PURE__ */ h17("p", { class: "muted" }, "Start ", /* @__PURE__ */ h17("code", null, "leme console"), " again, and open the link that it prints.") : /* @__PURE__ */ h17(Fragment11, null, /* @__PURE__ */ h17("p", { class: "muted" }, "Open the link that ", /* @__PURE__ */ h17("code", null, "leme console"), " prints, or paste a token that the gateway accepts. The console can do what that user may do."), /* @__PURE__ */ h17("label", null, "Bearer token", /* @__PURE__ */ h17(
       "input",
       {
         type: "password",
@@ -1739,12 +1818,12 @@ function SignIn() {
         value: token,
         onInput: (event) => setToken(event.currentTarget.value)
       }
-    )), /* @__PURE__ */ h16("button", { class: "primary" }, "Sign in"))
+    )), /* @__PURE__ */ h17("button", { class: "primary" }, "Sign in"))
   ));
 }
 
 // src/main/typescript/store/store-page.tsx
-import { h as h20 } from "preact";
+import { h as h21 } from "preact";
 
 // src/main/typescript/model/samples.ts
 var WINDOW_SECONDS = 300;
@@ -1823,11 +1902,11 @@ function quantile(rank, { count, buckets }, bounds) {
 }
 
 // src/main/typescript/store/plots.tsx
-import { h as h18 } from "preact";
+import { h as h19 } from "preact";
 import { useLayoutEffect as useLayoutEffect7, useState as useState7 } from "preact/hooks";
 
 // src/main/typescript/store/plot.tsx
-import { h as h17 } from "preact";
+import { h as h18 } from "preact";
 import { useLayoutEffect as useLayoutEffect6, useRef as useRef4, useState as useState6 } from "preact/hooks";
 import uPlot from "uplot";
 
@@ -1882,9 +1961,9 @@ function Plot(props) {
     const values = lines2.map(({ field }) => samples.map((sample) => sample[field]));
     plot.current?.setData([samples.map(({ seconds }) => seconds), ...values]);
   }, [samples, currentTheme]);
-  return /* @__PURE__ */ h17("figure", { class: "card" }, /* @__PURE__ */ h17("figcaption", null, props.title), samples.length > 1 && samples.every((sample) => lines2.every(({ field }) => sample[field] === null)) && /* @__PURE__ */ h17("p", { class: "muted no-values" }, props.empty), /* @__PURE__ */ h17("div", { class: "plot", ref: frame, "aria-hidden": true }), /* @__PURE__ */ h17("ul", { class: "legend" }, lines2.map(({ label, field, colour, dashed }) => {
+  return /* @__PURE__ */ h18("figure", { class: "card" }, /* @__PURE__ */ h18("figcaption", null, props.title), samples.length > 1 && samples.every((sample) => lines2.every(({ field }) => sample[field] === null)) && /* @__PURE__ */ h18("p", { class: "muted no-values" }, props.empty), /* @__PURE__ */ h18("div", { class: "plot", ref: frame, "aria-hidden": true }), /* @__PURE__ */ h18("ul", { class: "legend" }, lines2.map(({ label, field, colour, dashed }) => {
     const value = samples.at(pointed ?? -1)?.[field] ?? null;
-    return /* @__PURE__ */ h17("li", null, /* @__PURE__ */ h17("i", { class: dashed ? "dashed" : void 0, style: { color: `var(${colour})` } }), /* @__PURE__ */ h17("span", { class: "muted" }, label), " ", value === null ? "\u2013" : format(value));
+    return /* @__PURE__ */ h18("li", null, /* @__PURE__ */ h18("i", { class: dashed ? "dashed" : void 0, style: { color: `var(${colour})` } }), /* @__PURE__ */ h18("span", { class: "muted" }, label), " ", value === null ? "\u2013" : format(value));
   })));
 }
 function options({ lines: lines2, format }, element, point) {
@@ -1969,7 +2048,7 @@ function Plots({ store }) {
   const recent = first?.find(({ metadata }) => metadata.name === name)?.recent ?? [];
   const having = (field) => samplesOf([...recent, ...own].filter((each) => each[field]));
   const calls = having("calls");
-  return /* @__PURE__ */ h18("div", { class: "cards plots" }, /* @__PURE__ */ h18(
+  return /* @__PURE__ */ h19("div", { class: "cards plots" }, /* @__PURE__ */ h19(
     Plot,
     {
       title: "Revisions a second",
@@ -1977,7 +2056,7 @@ function Plots({ store }) {
       samples: having("revision"),
       format: formatRate
     }
-  ), isFollower(store) && /* @__PURE__ */ h18(
+  ), isFollower(store) && /* @__PURE__ */ h19(
     Plot,
     {
       title: "Lag behind the source",
@@ -1985,7 +2064,7 @@ function Plots({ store }) {
       samples: having("follow"),
       format: formatSeconds
     }
-  ), store.calls && /* @__PURE__ */ h18(
+  ), store.calls && /* @__PURE__ */ h19(
     Plot,
     {
       title: "This gateway's calls a second",
@@ -1993,7 +2072,7 @@ function Plots({ store }) {
       samples: calls,
       format: formatRate
     }
-  ), store.calls ? /* @__PURE__ */ h18(
+  ), store.calls ? /* @__PURE__ */ h19(
     Plot,
     {
       title: "Latency of those calls",
@@ -2002,7 +2081,7 @@ function Plots({ store }) {
       format: formatSeconds,
       empty: "No calls in this time"
     }
-  ) : /* @__PURE__ */ h18(
+  ) : /* @__PURE__ */ h19(
     Plot,
     {
       title: "Disk syncs of the slowest member",
@@ -2015,13 +2094,13 @@ function Plots({ store }) {
 }
 
 // src/main/typescript/store/top-section.tsx
-import { Fragment as Fragment11, h as h19 } from "preact";
+import { Fragment as Fragment12, h as h20 } from "preact";
 function TopSection({ route: route2, store }) {
   const sort = route2.tab === "space" ? "bytes" : "count";
   const { value, error } = useLoaded(`${store} ${sort}`, (signal) => getTop(store, sort, signal), {
     everyMillis: 2e3
   });
-  return /* @__PURE__ */ h19("section", { "aria-labelledby": "top-title" }, /* @__PURE__ */ h19("div", { class: "section-heading" }, /* @__PURE__ */ h19("h2", { id: "top-title" }, "Top"), /* @__PURE__ */ h19(
+  return /* @__PURE__ */ h20("section", { "aria-labelledby": "top-title" }, /* @__PURE__ */ h20("div", { class: "section-heading" }, /* @__PURE__ */ h20("h2", { id: "top-title" }, "Top"), /* @__PURE__ */ h20(
     Tabs,
     {
       label: "Top",
@@ -2029,13 +2108,13 @@ function TopSection({ route: route2, store }) {
       field: "tab",
       names: ["Writes", "Reads", "Watches", "Space"]
     }
-  )), value?.warnings?.map((warning) => /* @__PURE__ */ h19("p", { class: "callout warn" }, warning)), value ? /* @__PURE__ */ h19("div", { class: "cards pairs" }, /* @__PURE__ */ h19(Charts, { top: value, tab: route2.tab })) : /* @__PURE__ */ h19(Pending, { error }));
+  )), value?.warnings?.map((warning) => /* @__PURE__ */ h20("p", { class: "callout warn" }, warning)), value ? /* @__PURE__ */ h20("div", { class: "cards pairs" }, /* @__PURE__ */ h20(Charts, { top: value, tab: route2.tab })) : /* @__PURE__ */ h20(Pending, { error }));
 }
 function Charts({ top, tab }) {
-  if (tab === "space") return /* @__PURE__ */ h19(Space, { top });
-  if (tab !== "reads" && tab !== "watches") return /* @__PURE__ */ h19(Rankings, { top, of: top.writes });
-  if (!top.gateway) return /* @__PURE__ */ h19(Rankings, { top, of: top[tab] });
-  return /* @__PURE__ */ h19(Fragment11, null, /* @__PURE__ */ h19(Rankings, { top, of: top.gateway[tab], source: " at the gateway" }), /* @__PURE__ */ h19(Rankings, { top, of: top[tab], source: " at the store" }));
+  if (tab === "space") return /* @__PURE__ */ h20(Space, { top });
+  if (tab !== "reads" && tab !== "watches") return /* @__PURE__ */ h20(Rankings, { top, of: top.writes });
+  if (!top.gateway) return /* @__PURE__ */ h20(Rankings, { top, of: top[tab] });
+  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20(Rankings, { top, of: top.gateway[tab], source: " at the gateway" }), /* @__PURE__ */ h20(Rankings, { top, of: top[tab], source: " at the store" }));
 }
 function Rankings({ top, of, source = "" }) {
   const rates = ({ perSecond, bytesPerSecond }) => ({
@@ -2050,7 +2129,7 @@ function Rankings({ top, of, source = "" }) {
     note: row.client
   }));
   const empty = "Nothing in the last seconds.";
-  return /* @__PURE__ */ h19(Fragment11, null, /* @__PURE__ */ h19(Bars, { title: `Prefixes${source}`, bars: prefixes, empty }), /* @__PURE__ */ h19(Bars, { title: `Clients${source}`, bars: clients, empty }));
+  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20(Bars, { title: `Prefixes${source}`, bars: prefixes, empty }), /* @__PURE__ */ h20(Bars, { title: `Clients${source}`, bars: clients, empty }));
 }
 function Space({ top }) {
   const { space } = top;
@@ -2062,14 +2141,14 @@ function Space({ top }) {
   })).sort((a, b) => b.size - a.size);
   const caveat = space?.complete === false ? ", so far" : space?.sampled ? ", estimated" : "";
   const empty = space ? "No keys." : "Not measured yet.";
-  return /* @__PURE__ */ h19(Fragment11, null, /* @__PURE__ */ h19(Bars, { title: `Present values${caveat}`, bars: bars("bytes"), empty }), /* @__PURE__ */ h19(Bars, { title: `Their history${caveat}`, bars: bars("historyBytes"), empty }));
+  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20(Bars, { title: `Present values${caveat}`, bars: bars("bytes"), empty }), /* @__PURE__ */ h20(Bars, { title: `Their history${caveat}`, bars: bars("historyBytes"), empty }));
 }
 function below(top, prefix) {
   return prefix.startsWith(top.prefix) && prefix.slice(top.prefix.length) || prefix;
 }
 function Bars({ title, bars = [], empty }) {
   const largest = Math.max(Number.MIN_VALUE, ...bars.map(({ size }) => size));
-  return /* @__PURE__ */ h19("figure", { class: "card" }, /* @__PURE__ */ h19("figcaption", null, title), bars.length === 0 && /* @__PURE__ */ h19("p", { class: "muted" }, empty), /* @__PURE__ */ h19("ol", { class: "bars" }, bars.map(({ label, note, size, value, detail }) => /* @__PURE__ */ h19("li", null, /* @__PURE__ */ h19("span", { class: "bar", title: label, style: { "--share": `${100 * size / largest}%` } }, label, " ", /* @__PURE__ */ h19("span", { class: "muted" }, note)), /* @__PURE__ */ h19("span", null, value), /* @__PURE__ */ h19("span", { class: "muted" }, detail)))));
+  return /* @__PURE__ */ h20("figure", { class: "card" }, /* @__PURE__ */ h20("figcaption", null, title), bars.length === 0 && /* @__PURE__ */ h20("p", { class: "muted" }, empty), /* @__PURE__ */ h20("ol", { class: "bars" }, bars.map(({ label, note, size, value, detail }) => /* @__PURE__ */ h20("li", null, /* @__PURE__ */ h20("span", { class: "bar", title: label, style: { "--share": `${100 * size / largest}%` } }, label, " ", /* @__PURE__ */ h20("span", { class: "muted" }, note)), /* @__PURE__ */ h20("span", null, value), /* @__PURE__ */ h20("span", { class: "muted" }, detail)))));
 }
 
 // src/main/typescript/store/store-page.tsx
@@ -2081,40 +2160,40 @@ var PHASES = {
 function StorePage({ route: route2 }) {
   const { value: stores, error } = useLoaded("stores", listStores, { everyMillis: 1e3 });
   const store = stores?.find(({ metadata }) => metadata.name === route2.store) ?? stores?.[0];
-  if (!stores || !store) return /* @__PURE__ */ h20(Pending, { error });
+  if (!stores || !store) return /* @__PURE__ */ h21(Pending, { error });
   const { name } = store.metadata;
-  return /* @__PURE__ */ h20("div", { class: "dashboard" }, stores.length > 1 && /* @__PURE__ */ h20("label", null, "Store", /* @__PURE__ */ h20("select", { value: name, onChange: (event) => navigate({ store: event.currentTarget.value }) }, stores.map(({ metadata }) => /* @__PURE__ */ h20("option", null, metadata.name)))), [...error?.status ? [error.message] : [], ...store.errors ?? []].map((text) => /* @__PURE__ */ h20("p", { class: "callout bad" }, text)), isFollower(store) && /* @__PURE__ */ h20(Source, { follow: store.follow }), /* @__PURE__ */ h20("div", { class: "overview" }, /* @__PURE__ */ h20(Figures, { store }), /* @__PURE__ */ h20(Members, { store })), /* @__PURE__ */ h20(Plots, { key: name, store }), store.follow?.phase !== "IMPORTING" && /* @__PURE__ */ h20(TopSection, { route: route2, store: name }));
+  return /* @__PURE__ */ h21("div", { class: "dashboard" }, stores.length > 1 && /* @__PURE__ */ h21("label", null, "Store", /* @__PURE__ */ h21("select", { value: name, onChange: (event) => navigate({ store: event.currentTarget.value }) }, stores.map(({ metadata }) => /* @__PURE__ */ h21("option", null, metadata.name)))), [...error?.status ? [error.message] : [], ...store.errors ?? []].map((text) => /* @__PURE__ */ h21("p", { class: "callout bad" }, text)), isFollower(store) && /* @__PURE__ */ h21(Source, { follow: store.follow }), /* @__PURE__ */ h21("div", { class: "overview" }, /* @__PURE__ */ h21(Figures, { store }), /* @__PURE__ */ h21(Members, { store })), /* @__PURE__ */ h21(Plots, { key: name, store }), store.follow?.phase !== "IMPORTING" && /* @__PURE__ */ h21(TopSection, { route: route2, store: name }));
 }
 function Figures({ store }) {
   const { members = [], leader, revision, sizeBytes, quotaBytes = 0 } = store;
   const used = Math.max(0, ...members.map(({ status }) => status?.sizeBytes ?? 0)) / quotaBytes;
   const leading = members.find(({ id }) => id === leader);
   const figures = [
-    ["Leader", leader ? leading?.name ?? leader : /* @__PURE__ */ h20(Status, { tone: "bad" }, "None")],
+    ["Leader", leader ? leading?.name ?? leader : /* @__PURE__ */ h21(Status, { tone: "bad" }, "None")],
     ["Revision", revision ? formatCount(Number(revision)) : "\u2013"],
     ["Size", sizeBytes === void 0 ? "\u2013" : formatBytes(sizeBytes)]
   ];
-  return /* @__PURE__ */ h20("dl", { class: "card figures" }, figures.map(([name, value]) => /* @__PURE__ */ h20("div", null, /* @__PURE__ */ h20("dt", null, name), /* @__PURE__ */ h20("dd", null, value))), /* @__PURE__ */ h20("div", { class: "quota" }, /* @__PURE__ */ h20("dt", null, "Quota"), quotaBytes > 0 ? /* @__PURE__ */ h20("dd", null, /* @__PURE__ */ h20("meter", { "aria-label": "Quota", value: used, low: 0.8, high: 0.95, optimum: 0 }), Math.round(100 * used), "% of ", formatBytes(quotaBytes)) : /* @__PURE__ */ h20("dd", null, "No limit reported")));
+  return /* @__PURE__ */ h21("dl", { class: "card figures" }, figures.map(([name, value]) => /* @__PURE__ */ h21("div", null, /* @__PURE__ */ h21("dt", null, name), /* @__PURE__ */ h21("dd", null, value))), /* @__PURE__ */ h21("div", { class: "quota" }, /* @__PURE__ */ h21("dt", null, "Quota"), quotaBytes > 0 ? /* @__PURE__ */ h21("dd", null, /* @__PURE__ */ h21("meter", { "aria-label": "Quota", value: used, low: 0.8, high: 0.95, optimum: 0 }), Math.round(100 * used), "% of ", formatBytes(quotaBytes)) : /* @__PURE__ */ h21("dd", null, "No limit reported")));
 }
 function Members({ store }) {
   const { members = [] } = store;
   const applied = Math.max(...members.map(({ status }) => status?.appliedIndex ?? 0));
   const hasSyncs = members.some(({ status }) => status?.syncs);
-  return /* @__PURE__ */ h20("div", { class: "card members" }, /* @__PURE__ */ h20("table", { "aria-label": "Members" }, /* @__PURE__ */ h20("thead", null, /* @__PURE__ */ h20("tr", null, ["Member", "State", "Revision", "Entries behind", "Term", "Size", "Version"].map(
-    (title) => /* @__PURE__ */ h20("th", { scope: "col" }, title)
-  ), hasSyncs && /* @__PURE__ */ h20("th", { scope: "col", title: "Since the member's start" }, "Sync p99"))), /* @__PURE__ */ h20("tbody", null, members.map((member) => /* @__PURE__ */ h20("tr", { key: member.id }, /* @__PURE__ */ h20("th", { scope: "row", class: "name", title: member.clientURLs?.join(", ") }, member.name || member.id), /* @__PURE__ */ h20("td", null, /* @__PURE__ */ h20(MemberState, { member, store })), /* @__PURE__ */ h20("td", null, member.status && formatCount(Number(member.status.revision))), /* @__PURE__ */ h20("td", null, member.status && formatCount(applied - member.status.appliedIndex)), /* @__PURE__ */ h20("td", null, member.status?.term), /* @__PURE__ */ h20("td", null, member.status && formatBytes(member.status.sizeBytes)), /* @__PURE__ */ h20("td", null, member.status?.version), hasSyncs && /* @__PURE__ */ h20("td", null, syncP99(member)))))));
+  return /* @__PURE__ */ h21("div", { class: "card members" }, /* @__PURE__ */ h21("table", { "aria-label": "Members" }, /* @__PURE__ */ h21("thead", null, /* @__PURE__ */ h21("tr", null, ["Member", "State", "Revision", "Entries behind", "Term", "Size", "Version"].map(
+    (title) => /* @__PURE__ */ h21("th", { scope: "col" }, title)
+  ), hasSyncs && /* @__PURE__ */ h21("th", { scope: "col", title: "Since the member's start" }, "Sync p99"))), /* @__PURE__ */ h21("tbody", null, members.map((member) => /* @__PURE__ */ h21("tr", { key: member.id }, /* @__PURE__ */ h21("th", { scope: "row", class: "name", title: member.clientURLs?.join(", ") }, member.name || member.id), /* @__PURE__ */ h21("td", null, /* @__PURE__ */ h21(MemberState, { member, store })), /* @__PURE__ */ h21("td", null, member.status && formatCount(Number(member.status.revision))), /* @__PURE__ */ h21("td", null, member.status && formatCount(applied - member.status.appliedIndex)), /* @__PURE__ */ h21("td", null, member.status?.term), /* @__PURE__ */ h21("td", null, member.status && formatBytes(member.status.sizeBytes)), /* @__PURE__ */ h21("td", null, member.status?.version), hasSyncs && /* @__PURE__ */ h21("td", null, syncP99(member)))))));
 }
 function MemberState({ member: { id, status, learner }, store }) {
   const role = id === store.leader ? "Leader" : learner ? "Learner" : "Follower";
   if (!status && !store.errors?.length)
-    return /* @__PURE__ */ h20(Status, { tone: "idle" }, role, ", not among the endpoints");
-  if (!status) return /* @__PURE__ */ h20(Status, { tone: "warn" }, role, ", not reached");
+    return /* @__PURE__ */ h21(Status, { tone: "idle" }, role, ", not among the endpoints");
+  if (!status) return /* @__PURE__ */ h21(Status, { tone: "warn" }, role, ", not reached");
   const errors = status.errors ?? [];
-  return /* @__PURE__ */ h20(Status, { tone: errors.length > 0 ? "bad" : "good" }, [role, ...errors].join(", "));
+  return /* @__PURE__ */ h21(Status, { tone: errors.length > 0 ? "bad" : "good" }, [role, ...errors].join(", "));
 }
 function Source({ follow }) {
   const { phase, problem, sourceEndpoints, sourceRevision, lagSeconds } = follow;
-  return /* @__PURE__ */ h20("section", { class: "card source", "aria-label": "Source" }, /* @__PURE__ */ h20("strong", null, /* @__PURE__ */ h20(Status, { tone: problem ? "bad" : phase === "FOLLOWING" ? "good" : "warn" }, PHASES[phase] ?? phase, " ", sourceEndpoints.join(", "))), /* @__PURE__ */ h20("span", null, "Lag ", formatSeconds(lagSeconds)), sourceRevision !== "0" && /* @__PURE__ */ h20("span", { class: "muted" }, "Last seen at revision ", formatCount(Number(sourceRevision))), problem && /* @__PURE__ */ h20("p", { class: "callout bad" }, problem));
+  return /* @__PURE__ */ h21("section", { class: "card source", "aria-label": "Source" }, /* @__PURE__ */ h21("strong", null, /* @__PURE__ */ h21(Status, { tone: problem ? "bad" : phase === "FOLLOWING" ? "good" : "warn" }, PHASES[phase] ?? phase, " ", sourceEndpoints.join(", "))), /* @__PURE__ */ h21("span", null, "Lag ", formatSeconds(lagSeconds)), sourceRevision !== "0" && /* @__PURE__ */ h21("span", { class: "muted" }, "Last seen at revision ", formatCount(Number(sourceRevision))), problem && /* @__PURE__ */ h21("p", { class: "callout bad" }, problem));
 }
 function syncP99({ status }) {
   const seconds = status?.syncs ? quantile(0.99, status.syncs, status.syncs.bucketSeconds) : null;
@@ -2122,10 +2201,10 @@ function syncP99({ status }) {
 }
 
 // src/main/typescript/history/history-page.tsx
-import { Fragment as Fragment16, h as h26 } from "preact";
+import { Fragment as Fragment17, h as h27 } from "preact";
 
 // src/main/typescript/history/changes-view.tsx
-import { Fragment as Fragment14, h as h23 } from "preact";
+import { Fragment as Fragment15, h as h24 } from "preact";
 import { useEffect as useEffect2, useMemo as useMemo4, useRef as useRef6, useState as useState10 } from "preact/hooks";
 
 // src/main/typescript/api/change-feed.ts
@@ -2206,11 +2285,11 @@ function distinct(changes) {
 }
 
 // src/main/typescript/history/change-panel.tsx
-import { Fragment as Fragment13, h as h22 } from "preact";
+import { Fragment as Fragment14, h as h23 } from "preact";
 import { useState as useState9 } from "preact/hooks";
 
 // src/main/typescript/history/undo-dialog.tsx
-import { Fragment as Fragment12, h as h21 } from "preact";
+import { Fragment as Fragment13, h as h22 } from "preact";
 import { useLayoutEffect as useLayoutEffect8, useRef as useRef5, useState as useState8 } from "preact/hooks";
 
 // src/main/typescript/api/undo.ts
@@ -2310,7 +2389,7 @@ function UndoDialog(props) {
       setSending(false);
     }
   }
-  return /* @__PURE__ */ h21(
+  return /* @__PURE__ */ h22(
     "dialog",
     {
       ref: dialog,
@@ -2318,8 +2397,8 @@ function UndoDialog(props) {
       onCancel: (event) => sending && event.preventDefault(),
       onClose: (event) => props.onClose(event.currentTarget.returnValue === "done")
     },
-    /* @__PURE__ */ h21("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
-    /* @__PURE__ */ h21("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h21("p", { class: "callout bad", role: "alert" }, failure), tried.value ? /* @__PURE__ */ h21(Preview, { ...tried.value, ...props }) : /* @__PURE__ */ h21(Pending, { error: tried.error }), request && plan?.risky && /* @__PURE__ */ h21("label", null, /* @__PURE__ */ h21(
+    /* @__PURE__ */ h22("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
+    /* @__PURE__ */ h22("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h22("p", { class: "callout bad", role: "alert" }, failure), tried.value ? /* @__PURE__ */ h22(Preview, { ...tried.value, ...props }) : /* @__PURE__ */ h22(Pending, { error: tried.error }), request && plan?.risky && /* @__PURE__ */ h22("label", null, /* @__PURE__ */ h22(
       "input",
       {
         type: "checkbox",
@@ -2327,7 +2406,7 @@ function UndoDialog(props) {
         onChange: (event) => setAcceptedPlan(event.currentTarget.checked ? plan : void 0)
       }
     ), " ", "Go ahead, although this may do harm that can't be undone")),
-    /* @__PURE__ */ h21("div", { class: "actions" }, /* @__PURE__ */ h21("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h21(
+    /* @__PURE__ */ h22("div", { class: "actions" }, /* @__PURE__ */ h22("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h22(
       "button",
       {
         class: risky ? "danger" : "primary",
@@ -2344,20 +2423,20 @@ function failureText({ status, message }) {
   return message;
 }
 function Preview({ plan, refusal, warnings, change }) {
-  return /* @__PURE__ */ h21(Fragment12, null, plan.request && /* @__PURE__ */ h21("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h21(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h21(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h21("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h21("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h21(Fragment12, null, /* @__PURE__ */ h21("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h21(Differences, { differences: plan.conflicts })) : null);
+  return /* @__PURE__ */ h22(Fragment13, null, plan.request && /* @__PURE__ */ h22("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h22(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h22(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h22("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h22("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h22(Fragment13, null, /* @__PURE__ */ h22("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h22(Differences, { differences: plan.conflicts })) : null);
 }
 
 // src/main/typescript/history/change-panel.tsx
 function ChangePanel({ route: route2 }) {
   const path = changePath(route2.open);
   const { value, error } = useLoaded(path, (signal) => json(path, { signal }));
-  return /* @__PURE__ */ h22(
+  return /* @__PURE__ */ h23(
     Panel,
     {
       kicker: value ? kickerOf(value.object) : "Change",
       title: value?.object.name ?? route2.open
     },
-    /* @__PURE__ */ h22("div", { class: "panel-body" }, value ? /* @__PURE__ */ h22(Details, { change: value }) : /* @__PURE__ */ h22(Pending, { error }))
+    /* @__PURE__ */ h23("div", { class: "panel-body" }, value ? /* @__PURE__ */ h23(Details, { change: value }) : /* @__PURE__ */ h23(Pending, { error }))
   );
 }
 function Details({ change }) {
@@ -2366,12 +2445,12 @@ function Details({ change }) {
   const before = String(BigInt(revision) - 1n);
   const { namespace, name } = object;
   const scope = { page: "timeline", kind: kindId(object), namespace, name };
-  return /* @__PURE__ */ h22(Fragment13, null, /* @__PURE__ */ h22("div", { class: "actions" }, /* @__PURE__ */ h22("button", { class: "primary", onClick: () => setUndo("asked") }, "Undo\u2026"), /* @__PURE__ */ h22("a", { class: "button", href: hashOf({ ...scope, view: "compare", from: before }) }, "Compare with now"), /* @__PURE__ */ h22(ObjectLinks, { change, before, after: revision })), /* @__PURE__ */ h22("div", { role: "status" }, undo === "done" && /* @__PURE__ */ h22("p", { class: "callout good" }, "The change has been undone.")), /* @__PURE__ */ h22(
+  return /* @__PURE__ */ h23(Fragment14, null, /* @__PURE__ */ h23("div", { class: "actions" }, /* @__PURE__ */ h23("button", { class: "primary", onClick: () => setUndo("asked") }, "Undo\u2026"), /* @__PURE__ */ h23("a", { class: "button", href: hashOf({ ...scope, view: "compare", from: before }) }, "Compare with now"), /* @__PURE__ */ h23(ObjectLinks, { change, before, after: revision })), /* @__PURE__ */ h23("div", { role: "status" }, undo === "done" && /* @__PURE__ */ h23("p", { class: "callout good" }, "The change has been undone.")), /* @__PURE__ */ h23(
     Facts,
     {
       facts: [
-        ["Change", /* @__PURE__ */ h22(ChangeType, { type: change.type })],
-        ["Time", change.time && /* @__PURE__ */ h22(ChangeTime, { change })],
+        ["Change", /* @__PURE__ */ h23(ChangeType, { type: change.type })],
+        ["Time", change.time && /* @__PURE__ */ h23(ChangeTime, { change })],
         ["Revision", revision],
         ["User", author.user],
         ["Store user", !author.user && author.storeUser],
@@ -2381,12 +2460,12 @@ function Details({ change }) {
         ["Audit ID", author.auditID]
       ]
     }
-  ), change.differences?.length ? /* @__PURE__ */ h22("h3", null, "Differences") : null, /* @__PURE__ */ h22(Differences, { ...change }), undo === "asked" && /* @__PURE__ */ h22(UndoDialog, { change, onClose: (done) => setUndo(done ? "done" : "offered") }));
+  ), change.differences?.length ? /* @__PURE__ */ h23("h3", null, "Differences") : null, /* @__PURE__ */ h23(Differences, { ...change }), undo === "asked" && /* @__PURE__ */ h23(UndoDialog, { change, onClose: (done) => setUndo(done ? "done" : "offered") }));
 }
 function ObjectLinks(props) {
   const { object, type } = props.change;
   const [kind, namespace, open] = [kindId(object), object.namespace, objectKey(object)];
-  const link = (label, at) => /* @__PURE__ */ h22(
+  const link = (label, at) => /* @__PURE__ */ h23(
     "a",
     {
       class: "button",
@@ -2394,7 +2473,7 @@ function ObjectLinks(props) {
     },
     label
   );
-  return /* @__PURE__ */ h22(Fragment13, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
+  return /* @__PURE__ */ h23(Fragment14, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
 }
 
 // src/main/typescript/history/changes-view.tsx
@@ -2402,17 +2481,17 @@ var COLUMNS = [
   {
     title: "Change",
     width: "104px",
-    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h23(ChangeType, { type: change.type })
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h24(ChangeType, { type: change.type })
   },
   {
     title: "Object",
     width: "minmax(220px, 3fr)",
-    cell: ({ change, folded }) => folded ? /* @__PURE__ */ h23("span", { class: "muted" }, "\u25B8 ", countOf(folded, "heartbeat")) : /* @__PURE__ */ h23(ObjectName, { object: change.object })
+    cell: ({ change, folded }) => folded ? /* @__PURE__ */ h24("span", { class: "muted" }, "\u25B8 ", countOf(folded, "heartbeat")) : /* @__PURE__ */ h24(ObjectName, { object: change.object })
   },
   {
     title: "By",
     width: "minmax(130px, 1.5fr)",
-    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h23(Author, { change })
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h24(Author, { change })
   }
 ];
 var SUMMARY = {
@@ -2436,7 +2515,7 @@ function ChangesView({ route: route2, selection }) {
   const time = {
     title: "Time",
     width: `calc(${oldest?.time ? formatTime(oldest.time).length : 16}ch + 2 * var(--cell-padding))`,
-    cell: ({ change }) => /* @__PURE__ */ h23(ChangeTime, { change })
+    cell: ({ change }) => /* @__PURE__ */ h24(ChangeTime, { change })
   };
   const search = useMemo4(() => ({ steps: 0 }), [feed]);
   const searching = route2.filter !== "" && matching2.length < WANTED_MATCHES;
@@ -2448,7 +2527,7 @@ function ChangesView({ route: route2, selection }) {
     if (oldest && changes.length >= MAX_CHANGES) navigate({ at: oldest.revision });
     else if (!loading) void feed.loadOlder(stopped.current);
   }
-  return /* @__PURE__ */ h23(Fragment14, null, /* @__PURE__ */ h23("div", { class: "split" }, /* @__PURE__ */ h23(
+  return /* @__PURE__ */ h24(Fragment15, null, /* @__PURE__ */ h24("div", { class: "split" }, /* @__PURE__ */ h24(
     Grid,
     {
       label: "Changes",
@@ -2458,19 +2537,19 @@ function ChangesView({ route: route2, selection }) {
       onOpen: ({ key, folded }) => folded ? setUnfolded(/* @__PURE__ */ new Set([...unfolded, key])) : navigate({ open: key }),
       query: [selector, route2.at, route2.filter].join(" ")
     },
-    loading || error ? /* @__PURE__ */ h23(Pending, { error }) : /* @__PURE__ */ h23(Notice, { title: changes.length > 0 ? "Nothing matches the filter" : "No changes" }, older && "Older changes have not been searched yet.")
-  ), route2.open && /* @__PURE__ */ h23(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h23(Footer, null, /* @__PURE__ */ h23("span", { role: "status" }, error ? /* @__PURE__ */ h23(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h23(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h23("span", { id: "count" }, matching2.length < all.length && `${formatCount(matching2.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h23("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
+    loading || error ? /* @__PURE__ */ h24(Pending, { error }) : /* @__PURE__ */ h24(Notice, { title: changes.length > 0 ? "Nothing matches the filter" : "No changes" }, older && "Older changes have not been searched yet.")
+  ), route2.open && /* @__PURE__ */ h24(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h24(Footer, null, /* @__PURE__ */ h24("span", { role: "status" }, error ? /* @__PURE__ */ h24(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h24(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h24("span", { id: "count" }, matching2.length < all.length && `${formatCount(matching2.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h24("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
 }
 
 // src/main/typescript/history/compare-view.tsx
-import { Fragment as Fragment15, h as h24 } from "preact";
+import { Fragment as Fragment16, h as h25 } from "preact";
 import { useMemo as useMemo5 } from "preact/hooks";
 var COLUMNS2 = [
-  { title: "Change", width: "104px", cell: ({ type }) => /* @__PURE__ */ h24(ChangeType, { type }) },
+  { title: "Change", width: "104px", cell: ({ type }) => /* @__PURE__ */ h25(ChangeType, { type }) },
   {
     title: "Object",
     width: "minmax(220px, 1fr)",
-    cell: ({ object }) => /* @__PURE__ */ h24(ObjectName, { object })
+    cell: ({ object }) => /* @__PURE__ */ h25(ObjectName, { object })
   },
   { title: "Differences", width: "minmax(140px, 1fr)", cell: summaryCell }
 ];
@@ -2482,11 +2561,11 @@ function CompareView({ route: route2, selection }) {
   );
   const all = useMemo5(() => {
     const noise = ({ object }) => object.resource === "events" && !selection.kind;
-    return (value?.items ?? []).filter((item) => route2.noise || !noise(item)).map(rowOf);
+    return (value?.items ?? []).filter((item) => route2.noise || !noise(item)).map(rowOf2);
   }, [value, route2.noise]);
   const rows = useMemo5(() => filtered(all, route2.filter), [all, route2.filter]);
   const open = all.find(({ key }) => key === route2.open);
-  return /* @__PURE__ */ h24(Fragment15, null, /* @__PURE__ */ h24("div", { class: "split" }, /* @__PURE__ */ h24(
+  return /* @__PURE__ */ h25(Fragment16, null, /* @__PURE__ */ h25("div", { class: "split" }, /* @__PURE__ */ h25(
     Grid,
     {
       label: "Net changes",
@@ -2496,16 +2575,16 @@ function CompareView({ route: route2, selection }) {
       onOpen: ({ key }) => navigate({ open: key }),
       query: query + route2.filter
     },
-    value ? /* @__PURE__ */ h24(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h24(Pending, { error })
-  ), value && open && /* @__PURE__ */ h24(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h24("div", { class: "panel-body" }, /* @__PURE__ */ h24("div", { class: "actions" }, /* @__PURE__ */ h24(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h24("p", null, /* @__PURE__ */ h24(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h24(Differences, { ...open })))), /* @__PURE__ */ h24(Footer, null, /* @__PURE__ */ h24("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h24(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h24("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"), value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : "")));
+    value ? /* @__PURE__ */ h25(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h25(Pending, { error })
+  ), value && open && /* @__PURE__ */ h25(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h25("div", { class: "panel-body" }, /* @__PURE__ */ h25("div", { class: "actions" }, /* @__PURE__ */ h25(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h25("p", null, /* @__PURE__ */ h25(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h25(Differences, { ...open })))), /* @__PURE__ */ h25(Footer, null, /* @__PURE__ */ h25("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h25(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h25("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"), value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : "")));
 }
-function rowOf(item) {
+function rowOf2(item) {
   const key = [item.type, kindId(item.object), objectKey(item.object)].join("/");
   return { ...item, key, text: searchText(item) };
 }
 
 // src/main/typescript/history/moment-picker.tsx
-import { h as h25 } from "preact";
+import { h as h26 } from "preact";
 import { useEffect as useEffect3, useState as useState11 } from "preact/hooks";
 var REST_MILLIS = 150;
 function MomentPicker({ label, field, value, oldest, newest }) {
@@ -2535,7 +2614,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
   }
   const revision = slid ?? moment?.revision ?? (/^\d+$/.test(value) ? value : void 0);
   const time = moment?.time && formatTime(moment.time);
-  return /* @__PURE__ */ h25("div", { class: "picker", role: "group", "aria-label": label }, /* @__PURE__ */ h25("label", null, /* @__PURE__ */ h25("span", null, label), /* @__PURE__ */ h25(
+  return /* @__PURE__ */ h26("div", { class: "picker", role: "group", "aria-label": label }, /* @__PURE__ */ h26("label", null, /* @__PURE__ */ h26("span", null, label), /* @__PURE__ */ h26(
     "input",
     {
       value: typed ?? (value ? time ?? value : endName),
@@ -2548,7 +2627,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
         if (event.key === "Enter" && typed !== void 0) choose(event.currentTarget);
       }
     }
-  )), /* @__PURE__ */ h25("div", { class: "slider" }, /* @__PURE__ */ h25(
+  )), /* @__PURE__ */ h26("div", { class: "slider" }, /* @__PURE__ */ h26(
     "input",
     {
       type: "range",
@@ -2559,20 +2638,20 @@ function MomentPicker({ label, field, value, oldest, newest }) {
       value: revision ?? oldest.revision,
       onInput: (event) => setSlid(event.currentTarget.value)
     }
-  ), /* @__PURE__ */ h25("small", null, "History begins at ", oldest.time ? formatTime(oldest.time) : `revision ${oldest.revision}`)), /* @__PURE__ */ h25("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h25("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
+  ), /* @__PURE__ */ h26("small", null, "History begins at ", oldest.time ? formatTime(oldest.time) : `revision ${oldest.revision}`)), /* @__PURE__ */ h26("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h26("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
 }
 
 // src/main/typescript/history/history-page.tsx
 function HistoryPage(props) {
-  if (props.discovery.hasHistory) return /* @__PURE__ */ h26(HistoryViews, { ...props });
-  return /* @__PURE__ */ h26(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h26("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h26("code", null, "24h,1GiB"), ".");
+  if (props.discovery.hasHistory) return /* @__PURE__ */ h27(HistoryViews, { ...props });
+  return /* @__PURE__ */ h27(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h27("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h27("code", null, "24h,1GiB"), ".");
 }
 function HistoryViews({ route: route2, discovery }) {
   const now = useLoaded("now", (signal) => getMoment("now", signal), { everyMillis: 2e3 });
-  if (!now.value) return /* @__PURE__ */ h26(Pending, { error: now.error });
+  if (!now.value) return /* @__PURE__ */ h27(Pending, { error: now.error });
   const range = { oldest: now.value.oldest, newest: now.value };
   const comparing = route2.view === "compare";
-  return /* @__PURE__ */ h26(Fragment16, null, /* @__PURE__ */ h26("div", { class: "moments" }, /* @__PURE__ */ h26(Tabs, { label: "Views", route: route2, field: "view", names: ["Changes", "Objects", "Compare"] }), /* @__PURE__ */ h26("div", { class: "pickers" }, comparing && /* @__PURE__ */ h26(MomentPicker, { label: "From", field: "from", value: route2.from, ...range }), /* @__PURE__ */ h26(
+  return /* @__PURE__ */ h27(Fragment17, null, /* @__PURE__ */ h27("div", { class: "moments" }, /* @__PURE__ */ h27(Tabs, { label: "Views", route: route2, field: "view", names: ["Changes", "Objects", "Compare"] }), /* @__PURE__ */ h27("div", { class: "pickers" }, comparing && /* @__PURE__ */ h27(MomentPicker, { label: "From", field: "from", value: route2.from, ...range }), /* @__PURE__ */ h27(
     MomentPicker,
     {
       label: comparing ? "To" : "Moment",
@@ -2580,39 +2659,39 @@ function HistoryViews({ route: route2, discovery }) {
       value: route2.at,
       ...range
     }
-  ))), /* @__PURE__ */ h26(View, { route: route2, discovery }));
+  ))), /* @__PURE__ */ h27(View, { route: route2, discovery }));
 }
 function View({ route: route2, discovery }) {
   if (route2.view === "objects") {
     const id = route2.kind || DEFAULT_KIND;
-    return /* @__PURE__ */ h26(Fragment16, null, /* @__PURE__ */ h26(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h26(ObjectTable, { route: route2, discovery, id, moment: route2.at }));
+    return /* @__PURE__ */ h27(Fragment17, null, /* @__PURE__ */ h27(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h27(ObjectTable, { route: route2, discovery, id, moment: route2.at }));
   }
   const [resource = "", ...group] = route2.kind.split(".");
   const served = discovery.kinds.find(({ id }) => id === route2.kind);
   const kind = served ?? (resource ? { resource, group: group.join("."), namespaced: true } : void 0);
   const selection = { kind, namespace: route2.namespace, name: route2.name };
   const Rows = route2.view === "compare" ? CompareView : ChangesView;
-  return /* @__PURE__ */ h26(Fragment16, null, /* @__PURE__ */ h26("div", { class: "toolbar" }, /* @__PURE__ */ h26(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h26(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h26("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h26(
+  return /* @__PURE__ */ h27(Fragment17, null, /* @__PURE__ */ h27("div", { class: "toolbar" }, /* @__PURE__ */ h27(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h27(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h27("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h27(
     FilterInput,
     {
       value: route2.filter,
       example: Rows === CompareView ? "deployment image" : "image !system:"
     }
-  ), /* @__PURE__ */ h26(
+  ), /* @__PURE__ */ h27(
     Toggle,
     {
       label: Rows === CompareView ? "Events" : "Heartbeats and events",
       route: route2,
       field: "noise"
     }
-  )), /* @__PURE__ */ h26(Rows, { route: route2, selection }));
+  )), /* @__PURE__ */ h27(Rows, { route: route2, selection }));
 }
 
 // src/main/typescript/app.tsx
 var TITLES2 = { store: "Store", cluster: "Cluster", timeline: "History", keys: "Keys" };
 function App() {
   const current = useObservable(session);
-  return current ? /* @__PURE__ */ h27(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h27(SignIn, null);
+  return current ? /* @__PURE__ */ h28(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h28(SignIn, null);
 }
 function Console({ user }) {
   const current = useObservable(route);
@@ -2625,28 +2704,43 @@ function Console({ user }) {
     document.title = `${TITLES2[current.page]} \xB7 Leme`;
   }, [current.page]);
   const Page = !BARE_STORE ? GatewayPage : current.page === "keys" ? KeysPage : StorePage;
-  return /* @__PURE__ */ h27(Fragment17, null, /* @__PURE__ */ h27(Masthead, { current, user }), !online && /* @__PURE__ */ h27("p", { class: "banner", role: "alert" }, SERVER, " does not answer, so this page may be out of date. Trying again\u2026"), online && /* @__PURE__ */ h27(SourceLag, null), /* @__PURE__ */ h27("main", null, /* @__PURE__ */ h27("h1", { class: "unseen" }, TITLES2[current.page]), /* @__PURE__ */ h27(Guarded, { route: current }, /* @__PURE__ */ h27(Page, { route: current }))));
+  return /* @__PURE__ */ h28(Fragment18, null, /* @__PURE__ */ h28(Masthead, { current, user }), !online && /* @__PURE__ */ h28("p", { class: "banner", role: "alert" }, SERVER, " does not answer, so this page may be out of date. Trying again\u2026"), online && /* @__PURE__ */ h28(SourceLag, null), /* @__PURE__ */ h28("main", null, /* @__PURE__ */ h28("h1", { class: "unseen" }, TITLES2[current.page]), /* @__PURE__ */ h28(Guarded, { route: current }, /* @__PURE__ */ h28(Page, { route: current }))));
 }
 function SourceLag() {
   const { value: behind } = useLoaded("behind", isBehind, { everyMillis: 3e3 });
   if (!behind) return null;
-  return /* @__PURE__ */ h27("p", { class: "banner", role: "alert" }, "The store is behind its source, so this page may be out of date.");
+  return /* @__PURE__ */ h28("p", { class: "banner", role: "alert" }, "The store is behind its source, so this page may be out of date.");
 }
 function GatewayPage(props) {
   const { value, error } = useLoaded("discovery", discover, { everyMillis: 3e4 });
-  if (props.route.page === "store") return /* @__PURE__ */ h27(StorePage, { ...props });
+  const landing = useLanding();
+  if (props.route.page === "store") return /* @__PURE__ */ h28(StorePage, { ...props });
+  if (props.route.page === "keys") return /* @__PURE__ */ h28(NamespaceKeysPage, { ...props });
+  if (landing) return /* @__PURE__ */ h28(Pending, null);
   const Page = props.route.page === "timeline" ? HistoryPage : ClusterPage;
-  return value ? /* @__PURE__ */ h27(Page, { ...props, discovery: value }) : /* @__PURE__ */ h27(Pending, { error });
+  return value ? /* @__PURE__ */ h28(Page, { ...props, discovery: value }) : /* @__PURE__ */ h28(Pending, { error });
+}
+function useLanding() {
+  const [landing, setLanding] = useState12(!location.hash);
+  useTask(async (signal) => {
+    if (!landing) return;
+    const namespace = await namespaceToOpen(signal).catch(() => void 0);
+    if (namespace && !location.hash && !signal.aborted) {
+      amend({ page: "keys", namespace: namespace === "default" ? "" : namespace });
+    }
+    setLanding(false);
+  }, []);
+  return landing;
 }
 function Guarded(props) {
   const [error, reset] = useErrorBoundary((thrown) => reportError(thrown));
   useEffect4(reset, [props.route]);
-  if (!error) return /* @__PURE__ */ h27(Fragment17, null, props.children);
-  return /* @__PURE__ */ h27(Notice, { title: "This page can't be shown" }, ApiError.of(error).message);
+  if (!error) return /* @__PURE__ */ h28(Fragment18, null, props.children);
+  return /* @__PURE__ */ h28(Notice, { title: "This page can't be shown" }, ApiError.of(error).message);
 }
 function Masthead({ current, user }) {
   const dark = useObservable(theme) === "dark";
-  return /* @__PURE__ */ h27("header", { class: "masthead" }, /* @__PURE__ */ h27("span", { class: "brand" }, /* @__PURE__ */ h27("img", { src: "icon.svg", alt: "", width: 22, height: 22 }), "Leme"), /* @__PURE__ */ h27("nav", { "aria-label": "Pages" }, PAGES.map((page, index) => /* @__PURE__ */ h27(
+  return /* @__PURE__ */ h28("header", { class: "masthead" }, /* @__PURE__ */ h28("span", { class: "brand" }, /* @__PURE__ */ h28("img", { src: "icon.svg", alt: "", width: 22, height: 22 }), "Leme"), /* @__PURE__ */ h28("nav", { "aria-label": "Pages" }, PAGES.map((page, index) => /* @__PURE__ */ h28(
     "a",
     {
       href: hashOfPage(page),
@@ -2654,7 +2748,7 @@ function Masthead({ current, user }) {
       "aria-keyshortcuts": String(index + 1)
     },
     TITLES2[page]
-  ))), /* @__PURE__ */ h27("span", { class: "muted user" }, user), /* @__PURE__ */ h27("button", { class: "quiet", onClick: switchTheme }, dark ? "Light theme" : "Dark theme"), /* @__PURE__ */ h27("button", { class: "quiet", onClick: () => void signOut() }, "Sign out"));
+  ))), /* @__PURE__ */ h28("span", { class: "muted user" }, user), /* @__PURE__ */ h28("button", { class: "quiet", onClick: switchTheme }, dark ? "Light theme" : "Dark theme"), /* @__PURE__ */ h28("button", { class: "quiet", onClick: () => void signOut() }, "Sign out"));
 }
 function hashOfPage(page) {
   const { kind, namespace, prefix } = route.value;
@@ -2688,4 +2782,4 @@ restoreSession();
 addEventListener("hashchange", () => void followAddress());
 await followAddress();
 await borrowSession();
-render(/* @__PURE__ */ h28(App, null), document.body.appendChild(document.createElement("div")));
+render(/* @__PURE__ */ h29(App, null), document.body.appendChild(document.createElement("div")));
