@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Chooses the server of a command on keys, a store or a gateway, in the order that `leme help kv`
 /// gives. A line that could reach a store before gateways had keys still reaches it.
@@ -56,14 +57,29 @@ record KeyServerChoice(CommandLine line, Terminal terminal, ByteSequence key, Ke
                 || (isKv() && hasVariable() && cluster.namesLeme(terminal))) {
             return gateway();
         }
-        LemeClient store = endpoints.connect(terminal, REQUEST_TIMEOUT);
+        return defaultStoreOrGateway();
+    }
+
+    private Server defaultStoreOrGateway() {
+        // While that `leme up` runs, the port is its own, and it would log the call without TLS.
+        if (localCluster()
+                .flatMap(UpAddresses::of)
+                .filter(up -> up.store().contains(":2379"))
+                .isPresent()) {
+            try {
+                return gateway();
+            } catch (TerminalFailure _) {
+                // It has been stopped.
+            }
+        }
+        LemeClient store = new EndpointOptions(line).connect(terminal, REQUEST_TIMEOUT);
         try {
             // It is not retried, so a missing store is noticed at once.
             store.maintenance().status(store.maintenance().endpoints().getFirst());
         } catch (StoreException failure) {
             if (failure.family() == ErrorFamily.NOT_NOW) {
                 store.close();
-                if (cluster.hasKubeconfig(terminal)) {
+                if (new ClusterOptions(line).hasKubeconfig(terminal)) {
                     return gateway();
                 }
                 throw new TerminalFailure(failure.text(), GatewayKeys.NO_SERVER);
@@ -124,18 +140,26 @@ record KeyServerChoice(CommandLine line, Terminal terminal, ByteSequence key, Ke
         }
     }
 
-    /// Prefers `./leme-data` to a `~/.kube/config` that is meant for other clusters.
     private Server gateway() {
-        var cluster = new ClusterOptions(line);
+        localCluster()
+                .ifPresent(data -> line.assume("--data-dir", List.of(data.root().toString())));
+        return new Server(new ClusterOptions(line).connectToKeys(terminal, REQUEST_TIMEOUT), true);
+    }
+
+    /// `./leme-data`, unless a kubeconfig is named or `~/.kube/config` is of a Leme too.
+    private Optional<UpDataDirectory> localCluster() {
         var local = new UpDataDirectory(terminal.directory().resolve("leme-data"));
-        if (!hasVariable()
-                && !line.isGiven("--kubeconfig")
-                && !line.isGiven("--context")
-                && Files.exists(local.kubeconfig())
-                && !cluster.namesLeme(terminal)) {
-            line.assume("--data-dir", List.of(local.root().toString()));
+        boolean isNamed =
+                hasVariable()
+                        || Stream.of("--kubeconfig", "--context", "--data-dir")
+                                .anyMatch(line::isGiven);
+        if (isNamed || !Files.exists(local.kubeconfig())) {
+            return Optional.empty();
         }
-        return new Server(cluster.connectToKeys(terminal, REQUEST_TIMEOUT), true);
+        boolean isDefault =
+                ClusterOptions.defaultFile(terminal).equals(Optional.of(local.kubeconfig()));
+        return Optional.of(local)
+                .filter(_ -> isDefault || !new ClusterOptions(line).namesLeme(terminal));
     }
 
     private boolean hasNamespace() {
