@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Thread-safe.
 final class Recording extends RoundRecorder {
     private final RangeResponse base;
-    private final boolean hasGaps;
+    private final boolean ofNamespace;
     private final Queue<Commit> commits = new ConcurrentLinkedQueue<>();
     private final Queue<Call<TxnRequest, TxnResponse>> kvCalls = new ConcurrentLinkedQueue<>();
     private final Queue<Call<Long, CompactionResponse>> compactions = new ConcurrentLinkedQueue<>();
@@ -38,10 +38,10 @@ final class Recording extends RoundRecorder {
         this(base, round, true);
     }
 
-    private Recording(RangeResponse base, RoundRecorder round, boolean hasGaps) {
+    private Recording(RangeResponse base, RoundRecorder round, boolean ofNamespace) {
         super(round);
         this.base = base;
-        this.hasGaps = hasGaps;
+        this.ofNamespace = ofNamespace;
         this.recordedRevision = baseRevision();
         this.seenRevision = new AtomicLong(baseRevision());
     }
@@ -116,9 +116,13 @@ final class Recording extends RoundRecorder {
         compactions.add(call);
     }
 
+    boolean isOfNamespace() {
+        return ofNamespace;
+    }
+
     /// Whether the next events may have this revision.
     boolean mayFollow(long revision) {
-        return hasGaps ? revision > recordedRevision : revision == recordedRevision + 1;
+        return ofNamespace ? revision > recordedRevision : revision == recordedRevision + 1;
     }
 
     /// Records the revisions of a gap before it as commits without events.

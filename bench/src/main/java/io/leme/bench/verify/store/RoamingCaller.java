@@ -22,6 +22,10 @@ final class RoamingCaller {
     /// The time that a member that hangs costs a client.
     private static final Duration DEADLINE = Duration.ofMillis(1500);
 
+    /// Through gateways, the deadline doubles up to this while calls are slow, so that an
+    /// overloaded machine still serves some.
+    private static final Duration PATIENT_DEADLINE = Duration.ofSeconds(48);
+
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);
     private static final int MEAN_CALLS_AT_ONE_MEMBER = 40;
 
@@ -29,6 +33,7 @@ final class RoamingCaller {
     private final Recording recording;
     private final RandomGenerator random;
     private GrpcEndpoint member;
+    private Duration deadline = DEADLINE;
 
     RoamingCaller(
             Supplier<List<GrpcEndpoint>> members, Recording recording, RandomGenerator random) {
@@ -53,9 +58,14 @@ final class RoamingCaller {
         if (!mayUse(member)) {
             member = anyMember();
         }
-        CallOutcome<R> outcome = member.call(method, request, DEADLINE);
+        CallOutcome<R> outcome = member.call(method, request, deadline);
         var call = new Call<>(member.name(), invoked, System.nanoTime(), request, outcome);
         recording.latencies().add(invoked, call.returned(), outcome.isAnswered());
+        if (!recording.isOfNamespace() || call.returned() - invoked < DEADLINE.toNanos()) {
+            deadline = DEADLINE;
+        } else if (deadline.compareTo(PATIENT_DEADLINE) < 0) {
+            deadline = deadline.multipliedBy(2);
+        }
         if (!outcome.isAnswered() || random.nextInt(MEAN_CALLS_AT_ONE_MEMBER) == 0) {
             member = anyMember();
         }
