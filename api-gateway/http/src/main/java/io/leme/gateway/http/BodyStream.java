@@ -6,6 +6,9 @@ import org.jspecify.annotations.Nullable;
 /// The body of a request that can also be read while it arrives, as that of a gRPC stream. A
 /// handler reads it either whole or in parts.
 public interface BodyStream extends Supplier<byte[]> {
+    /// Like [#get], with a lower limit.
+    byte[] get(int maxBytes);
+
     /// Waits for the next part, which is not charged to the request.
     ///
     /// @return null at the end

@@ -65,6 +65,12 @@ public final class ArmeriaServer implements AutoCloseable {
     /// The memory of an idle connection, with its state of TLS.
     private static final int CONNECTION_BYTES = 32 * 1024;
 
+    /// A connection that resets more streams is closed. etcd's clients reset one for each lock that
+    /// they have waited for, so Armeria's 400 a minute are too few.
+    private static final int MAX_RESETS = 10_000;
+
+    private static final int RESET_WINDOW_SECONDS = 10;
+
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration STOP_QUIET_PERIOD = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -213,6 +219,9 @@ public final class ArmeriaServer implements AutoCloseable {
                 .http1MaxHeaderSize(MAX_HEADER)
                 .http2MaxHeaderListSize(MAX_HEADER)
                 .http2InitialStreamWindowSize(WINDOW_BYTES)
+                .http2MaxResetFramesPerWindow(MAX_RESETS, RESET_WINDOW_SECONDS)
+                // It would warn of calls that their clients have cancelled.
+                .unloggedExceptionsReportInterval(Duration.ZERO)
                 .gracefulShutdownTimeout(STOP_QUIET_PERIOD, STOP_TIMEOUT)
                 .meterRegistry(NoopMeterRegistry.get())
                 .disableServerHeader()

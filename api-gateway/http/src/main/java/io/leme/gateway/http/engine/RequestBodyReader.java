@@ -75,9 +75,17 @@ final class RequestBodyReader implements BodyStream {
 
     @Override
     public byte[] get() {
+        return get(ArmeriaServer.MAX_BODY_BYTES);
+    }
+
+    @Override
+    public byte[] get(int maxBytes) {
         try {
             if (body == null) {
-                body = prefetched == null ? readParts() : await(prefetched).content().array();
+                body =
+                        prefetched == null
+                                ? readParts(Math.min(maxBytes, ArmeriaServer.MAX_BODY_BYTES))
+                                : await(prefetched).content().array();
             }
             return body;
         } catch (InterruptedException e) {
@@ -112,7 +120,7 @@ final class RequestBodyReader implements BodyStream {
 
     /// A body that is too large is read to its end and dropped, so that the client gets the
     /// refusal.
-    private byte[] readParts() throws InterruptedException, ExecutionException {
+    private byte[] readParts(int maxBytes) throws InterruptedException, ExecutionException {
         if (request.isEmpty()) {
             return new byte[0];
         }
@@ -123,7 +131,7 @@ final class RequestBodyReader implements BodyStream {
         memory.awaitClient();
         for (byte[] part = source.next(); part != null; part = source.next()) {
             int end = size + part.length;
-            if (Math.max(end, announced) <= ArmeriaServer.MAX_BODY_BYTES) {
+            if (Math.max(end, announced) <= maxBytes) {
                 if (end > bytes.length) {
                     bytes = grown(bytes, end <= announced ? (int) announced : 2 * end);
                 }
@@ -135,7 +143,7 @@ final class RequestBodyReader implements BodyStream {
             }
             size = end;
         }
-        if (Math.max(size, announced) > ArmeriaServer.MAX_BODY_BYTES) {
+        if (Math.max(size, announced) > maxBytes) {
             throw ApiErrors.tooLarge(TOO_LARGE);
         }
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);

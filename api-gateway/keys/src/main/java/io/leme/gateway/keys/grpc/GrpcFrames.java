@@ -11,6 +11,7 @@ import com.google.protobuf.WireFormat;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.leme.gateway.http.BodyStream;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.memory.RequestMemory;
@@ -57,7 +58,10 @@ final class GrpcFrames {
 
     /// The only message of a request.
     static <T extends GeneratedMessage> T single(Request request, Parser<T> parser, int maxBytes) {
-        byte[] body = request.body().get();
+        byte[] body =
+                request.body() instanceof BodyStream stream
+                        ? stream.get(maxBytes)
+                        : request.body().get();
         if (body.length < PREFIX_BYTES || length(body, 0, maxBytes) != body.length - PREFIX_BYTES) {
             throw KeyErrors.rejected(
                     ErrorCode.INTERNAL, "grpc: the request must have one whole message");

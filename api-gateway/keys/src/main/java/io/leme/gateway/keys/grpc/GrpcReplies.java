@@ -55,7 +55,7 @@ final class GrpcReplies {
                     @Override
                     public List<HttpField> end(
                             Optional<RuntimeException> failure, Reply.Sink sink) {
-                        return failure.map(each -> trailers(etcd(each))).orElse(OK);
+                        return failure.map(each -> trailers(resumable(etcd(each)))).orElse(OK);
                     }
                 });
     }
@@ -90,7 +90,16 @@ final class GrpcReplies {
                     KeyErrors.rejected(
                             ErrorCode.INVALID_ARGUMENT, "etcdserver: user name is empty"));
         }
-        return failure(fields, etcd(reply.code(), message(full)));
+        StoreException failure = etcd(reply.code(), message(full));
+        return failure(
+                fields, GrpcProtocol.isStreaming(request.path()) ? resumable(failure) : failure);
+    }
+
+    /// Go's client gives a watch up unless its stream has ended as unavailable.
+    private static StoreException resumable(StoreException failure) {
+        return failure.is(ErrorReason.TOO_MANY_REQUESTS)
+                ? KeyErrors.rejected(ErrorCode.UNAVAILABLE, "the gateway is busy")
+                : failure;
     }
 
     private static Reply.Full failure(List<HttpField> fields, StoreException failure) {

@@ -63,12 +63,16 @@ final class RestTxn {
         byte[] body = request.body().get();
         RequestMemory.charge(TreeCost.ofText(body.length) + TreeCost.ofRequestJson(body));
         List<String> errors = new ArrayList<>();
-        // An error's own text would quote values, which audit events must not have.
+        // The start of a detail quotes the value, which audit events must not have.
         StrictField root =
                 new StrictField(
                                 "",
                                 parse(body),
-                                error -> errors.add(error.field() + ": " + error.detail()))
+                                error ->
+                                        errors.add(
+                                                error.field()
+                                                        + error.detail()
+                                                                .replaceFirst("(?s).*: ", ": ")))
                         .only("if", "then", "else");
         var txn = TxnRequest.newBuilder();
         list(root.at("if")).forEach(each -> txn.addCompare(condition(each)));
@@ -150,7 +154,7 @@ final class RestTxn {
         Compare.CompareResult relation =
                 RELATIONS.get(field.at("is").isPresent() ? field.at("is").text() : "=");
         if (relation == null) {
-            field.at("is").notSupported(List.copyOf(RELATIONS.keySet()));
+            field.at("is").invalid("must be one of " + String.join(" ", RELATIONS.keySet()));
         } else {
             compare.setResult(relation);
         }

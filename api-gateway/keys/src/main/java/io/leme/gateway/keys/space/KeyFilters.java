@@ -134,7 +134,15 @@ public final class KeyFilters {
     /// Serves a request that every authenticated user may make, and that reads no keys.
     public Reply serveAuthenticated(Exchange exchange, Handler action) {
         exchange.setInfo(new RequestInfo.OfPath(exchange.request().path(), "post"));
-        return pass(authenticating, exchange, action);
+        return pass(
+                authenticating,
+                exchange,
+                admitted -> {
+                    if (admitted.user().equals(User.ANONYMOUS)) {
+                        throw ApiErrors.unauthorized();
+                    }
+                    return action.handle(admitted);
+                });
     }
 
     private static Reply pass(Handler chain, Exchange exchange, Handler action) {

@@ -2,7 +2,6 @@ package io.leme.gateway.keys.space;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyCalls;
@@ -29,7 +28,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /// Follows the namespaces, and removes the keys and leases of those that are gone. Any number of
 /// gateways may do so at once.
@@ -121,8 +119,9 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
             }
             return true;
         } catch (StoreException failure) {
-            LOG.atLevel(failure.family() == ErrorFamily.REJECTED ? Level.INFO : Level.DEBUG)
-                    .log("Can't remove the keys of deleted namespaces yet: {}", failure.text());
+            // The watches of the store report an outage, and a store may allow the gateway only its
+            // objects.
+            LOG.debug("Can't remove the keys of deleted namespaces yet: {}", failure.text());
             return false;
         }
     }

@@ -98,6 +98,26 @@ final class NamespaceGuard {
                 .getRevision();
     }
 
+    /// The first revision from which a watcher may go on that has all events before `from`. If
+    /// another namespace had the name then, the watcher may have its keys, whose end it would never
+    /// see.
+    long firstWatchable(long from) {
+        var key = RangeRequest.newBuilder().setKey(state.unchanged().getKey()).setKeysOnly(true);
+        long created = read(key.build()).getKvs(0).getCreateRevision();
+        try {
+            return from > created
+                            || from <= 1
+                            || read(key.setRevision(from - 1).build()).getKvsCount() == 0
+                    ? 0
+                    : created + 1;
+        } catch (StoreException failure) {
+            if (!failure.is(ErrorReason.COMPACTED)) {
+                throw failure;
+            }
+            return created + 1;
+        }
+    }
+
     /// @param fence further conditions, and what to do with the operation if they hold
     /// @return empty if nothing has run, because the namespace has changed or a condition has
     ///   failed
@@ -105,6 +125,8 @@ final class NamespaceGuard {
         requireExisting();
         State known = state;
         if (known.terminating() && Operations.any(operation, RequestOp::hasRequestPut)) {
+            refresh();
+            requireExisting();
             throw ApiErrors.forbidden(
                     KeyRight.RESOURCE.groupResource(),
                     "",

@@ -2,6 +2,7 @@ package io.leme.gateway.keys.space;
 
 import io.leme.client.error.ErrorReason;
 import io.leme.gateway.keys.store.KeyAmounts;
+import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.KeyTranslation;
 import io.leme.gateway.keys.store.LeaseIds;
@@ -22,6 +23,9 @@ import java.util.function.LongSupplier;
 ///
 /// Threads: any.
 public final class NamespaceKeys implements AutoCloseable {
+    /// The prefix and the numbers of a key in a response.
+    private static final long KEY_BYTES = 100;
+
     private final SpaceContext context;
     private final NamespaceGuard guard;
     private final KeyTranslation translation;
@@ -61,6 +65,14 @@ public final class NamespaceKeys implements AutoCloseable {
                 operation, each -> requireReadable(each.getRequestRange().getRevision(), caller));
         RequestOp stored = translation.stored(operation, leases.attachable());
         try {
+            if (Operations.isWrite(stored) && Operations.any(stored, KeyCalls::returnsKeys)) {
+                KeyAmounts usage = feed.counted().usage();
+                context.store()
+                        .reserveForWrite(
+                                stored,
+                                feed.largestBytes() + KEY_BYTES,
+                                usage.bytes() + KEY_BYTES * usage.keys());
+            }
             NamespaceGuard.Done done =
                     Operations.any(stored, RequestOp::hasRequestPut)
                             ? quota.write(stored, caller.author())

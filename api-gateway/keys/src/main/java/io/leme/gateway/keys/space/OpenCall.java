@@ -36,8 +36,8 @@ public final class OpenCall implements AutoCloseable {
 
     private static final long WATCH_BYTES = 1024;
 
-    /// A write up to this size goes into the socket's buffer, and is not charged.
-    private static final int SMALL_WRITE_BYTES = 128 * 1024;
+    /// Two writes may wait for a client. Larger ones are charged to the request.
+    private static final long SMALL_WRITE_BYTES = BYTES / 2;
 
     private final NamespaceKeys keys;
     private final KeyCaller caller;
@@ -234,7 +234,9 @@ public final class OpenCall implements AutoCloseable {
         check();
         charged = true;
         long oldest = keys.context().oldestRevision().getAsLong();
-        return from < oldest && caller.mayReadHistory() ? 0 : oldest;
+        return Math.max(
+                from < oldest && caller.mayReadHistory() ? 0 : oldest,
+                keys.guard().firstWatchable(from));
     }
 
     /// Waits briefly until the feed has reached the current revision of the store.

@@ -19,7 +19,6 @@ import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.WorkGate;
-import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseRevokeRequest;
@@ -36,16 +35,13 @@ import java.util.function.BooleanSupplier;
 /// Threads: any.
 public final class KeyCalls {
     /// A response up to this size is read without a reservation.
-    private static final int SMALL_BYTES = 256 * 1024;
+    private static final int SMALL_BYTES = 64 * 1024;
 
     /// A response is in memory as messages of the store and of the namespace, and encoded.
     private static final int COPIES = 5;
 
     /// A key with the largest value that a request can have.
     private static final int KEY_VALUE_BYTES = 3 << 20;
-
-    private static final MethodDescriptor<TxnRequest, TxnResponse> SMALL_TXN =
-            ResponseLimit.of(KVGrpc.getTxnMethod(), SMALL_BYTES);
 
     private final LemeClient client;
     private final UnaryCalls calls;
@@ -103,17 +99,14 @@ public final class KeyCalls {
             return read(KVGrpc.getTxnMethod(), request);
         }
         if (!Operations.any(operation, KeyCalls::returnsKeys)) {
-            return write(SMALL_TXN, request, author);
+            return write(KVGrpc.getTxnMethod(), request, author);
         }
-        // A write can't be repeated with more room, so it reserves for the worst case.
+
         int limit =
                 (int)
                         Math.min(
                                 Integer.MAX_VALUE,
                                 Math.max(4L * KEY_VALUE_BYTES, memory.totalBytes() / 16 / COPIES));
-        if (Operations.any(operation, KeyCalls::returnsManyKeys)) {
-            RequestMemory.requireWorkspace(memory.totalBytes() / 16);
-        }
         try {
             return write(ResponseLimit.of(KVGrpc.getTxnMethod(), limit), request, author);
         } catch (StoreException failure) {
@@ -179,16 +172,32 @@ public final class KeyCalls {
         }
     }
 
-    private static boolean returnsKeys(RequestOp operation) {
-        return operation.hasRequestRange()
+    public static boolean returnsKeys(RequestOp operation) {
+        return (operation.hasRequestRange() && !operation.getRequestRange().getCountOnly())
                 || operation.getRequestPut().getPrevKv()
                 || operation.getRequestDeleteRange().getPrevKv();
     }
 
-    private static boolean returnsManyKeys(RequestOp operation) {
-        RangeRequest range = operation.getRequestRange();
-        DeleteRangeRequest delete = operation.getRequestDeleteRange();
-        return (!range.getRangeEnd().isEmpty() && !range.getCountOnly() && range.getLimit() != 1)
-                || (!delete.getRangeEnd().isEmpty() && delete.getPrevKv());
+    /// Reserves memory for the keys that a write may return, because it can't be repeated with
+    /// more.
+    ///
+    /// @param largestBytes of a key and its value
+    /// @param allBytes of the namespace's keys and values
+    public void reserveForWrite(RequestOp operation, long largestBytes, long allBytes) {
+        long[] bytes = {0};
+        Operations.forEach(
+                operation,
+                each -> {
+                    RangeRequest range = each.getRequestRange();
+                    boolean many =
+                            !each.getRequestDeleteRange().getRangeEnd().isEmpty()
+                                    || (!range.getRangeEnd().isEmpty() && range.getLimit() != 1);
+                    if (returnsKeys(each)) {
+                        bytes[0] += many ? allBytes : largestBytes;
+                    }
+                });
+        if (bytes[0] > SMALL_BYTES) {
+            RequestMemory.requireWorkspace(Math.min(COPIES * bytes[0], memory.totalBytes() / 16));
+        }
     }
 }

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
@@ -45,6 +46,7 @@ public final class KeyFeed implements AutoCloseable {
     private final KeyTranslation translation;
     private final RecentEvents recent;
     private final ReentrantLock starting = new ReentrantLock();
+    private final LongAccumulator largest = new LongAccumulator(Math::max, 0);
     private volatile @Nullable Run running;
     private long revision;
     private boolean closed;
@@ -104,6 +106,11 @@ public final class KeyFeed implements AutoCloseable {
             }
         }
         return true;
+    }
+
+    /// The size of the largest key and value that have been counted, also if they are gone.
+    public long largestBytes() {
+        return largest.get();
     }
 
     public synchronized long revision() {
@@ -201,7 +208,7 @@ public final class KeyFeed implements AutoCloseable {
         }
         Thread.ofVirtual()
                 .name("key-usage")
-                .start(() -> run.count(new UsageScan(store, layout, current)));
+                .start(() -> run.count(new UsageScan(store, layout, current, largest::accumulate)));
         return run;
     }
 
@@ -262,7 +269,9 @@ public final class KeyFeed implements AutoCloseable {
                     return;
                 }
                 if (event.type() == WatchEvent.Type.PUT) {
-                    change = change.plus(layout.usage(key, event.kv().value().size()));
+                    KeyAmounts added = layout.usage(key, event.kv().value().size());
+                    largest.accumulate(added.bytes());
+                    change = change.plus(added);
                 }
                 if (!layout.isKey(key)) {
                     if (key.equals(layout.offset())) {

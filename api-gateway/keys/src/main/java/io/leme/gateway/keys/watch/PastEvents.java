@@ -17,6 +17,7 @@ import io.leme.machinery.memory.RequestMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Reads one page of the events that a watcher has missed, with a watch of the store that ends
@@ -82,8 +83,9 @@ final class PastEvents implements WatchListener {
     }
 
     private synchronized boolean awaitDone() throws InterruptedException {
-        if (!done) {
-            wait(PROGRESS_INTERVAL.toMillis());
+        var interval = new WaitLimit(PROGRESS_INTERVAL);
+        while (!done && !interval.isOver()) {
+            TimeUnit.NANOSECONDS.timedWait(this, interval.leftNanos());
         }
         return done;
     }

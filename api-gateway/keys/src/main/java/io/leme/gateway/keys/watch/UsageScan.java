@@ -10,9 +10,12 @@ import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
+import java.util.function.LongConsumer;
 
 /// Counts the usage of a namespace at a revision, in pages of a bounded size.
-record UsageScan(KeyCalls store, SpaceLayout layout, long revision) {
+///
+/// @param sizes gets the bytes of each key with its value
+record UsageScan(KeyCalls store, SpaceLayout layout, long revision, LongConsumer sizes) {
     private static final int PAGE_BYTES = 4 << 20;
     private static final long FIRST_PAGE_KEYS = 1000;
 
@@ -23,7 +26,9 @@ record UsageScan(KeyCalls store, SpaceLayout layout, long revision) {
         while (true) {
             RangeResponse page = page(request);
             for (KeyValue kv : page.getKvsList()) {
-                usage = usage.plus(layout.usage(kv.getKey(), kv.getValue().size()));
+                KeyAmounts each = layout.usage(kv.getKey(), kv.getValue().size());
+                sizes.accept(each.bytes());
+                usage = usage.plus(each);
             }
             if (!page.getMore()) {
                 return usage;
