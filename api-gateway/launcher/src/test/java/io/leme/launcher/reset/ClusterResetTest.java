@@ -112,6 +112,31 @@ class ClusterResetTest {
         }
     }
 
+    @Test
+    void keysComeBackWithTheirLeasesAndLaterOnesEnd() throws Exception {
+        String keys = "/kv/default/";
+        api.send("PUT", keys + "plain", "saved");
+        api.send("PUT", keys + "leased?ttl=1h", "saved");
+        JsonNode leases = api.get("/leases/default");
+        api.save("keys");
+        api.send("DELETE", keys + "leased", "");
+        api.send("PUT", keys + "plain?ttl=1h", "saved");
+        api.send("PUT", keys + "later?ttl=1h", "new");
+
+        api.reset("keys");
+
+        api.send("DELETE", GROUP + "clustersnapshots/keys", "");
+        JsonNode restored = api.get(keys);
+        assertThat(restored.findValuesAsText("key")).containsExactly("leased", "plain");
+        assertThat(restored.findValues("lease")).isEqualTo(leases.findValues("lease")).hasSize(1);
+        assertThat(api.get("/leases/default")).isEqualTo(leases);
+        String lease = "/leases/default/" + leases.findValue("lease").asText();
+        assertThat(api.get(lease).findValuesAsText("key")).containsExactly("leased");
+        api.reset(BASE);
+        assertThat(api.get(keys).path("items")).isEmpty();
+        assertThat(api.get("/leases/default").path("items")).isEmpty();
+    }
+
     private static long version(JsonNode object) {
         return object.at("/metadata/resourceVersion").asLong();
     }
@@ -199,7 +224,7 @@ class ClusterResetTest {
         api.reset("second");
 
         assertThat(api.get(CORE + "configmaps/a").at("/metadata/uid").asText()).isEqualTo(uid);
-        api.send("DELETE", GROUP + "clustersnapshots/second", "");
+        api.send("DELETE", ResetApi.GROUP + "clustersnapshots/second", "");
         assertThat(
                         api.send("POST", GROUP + "clusterresets", named("ClusterReset", "second"))
                                 .body())

@@ -1,0 +1,206 @@
+package io.leme.launcher.keys;
+
+import static io.leme.fixtures.Eventually.assertEventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.leme.client.LemeClient;
+import io.leme.client.config.TlsMaterial;
+import io.leme.common.lifecycle.Closer;
+import io.leme.fixtures.EtcdProcess;
+import io.leme.launcher.cli.ConfiguredGateway;
+import io.leme.launcher.cli.TestStore;
+import io.leme.launcher.process.RawClient;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.stream.Stream;
+
+/// Gateways on one store, with an audit log of all bodies. The user `NAME` has the token
+/// `NAME-token`.
+final class KeyCluster implements AutoCloseable {
+    static final String ROOT = "root";
+    static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
+
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String POLICY =
+            "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None, users: ['system:apiserver']}, {level: RequestResponse}]}";
+
+    private final Closer closer = new Closer();
+    private final Path folder;
+    private final String endpoint;
+    private final LemeClient store;
+    private final ConfiguredGateway first;
+    private final RawClient http;
+    private int names;
+
+    /// @param etcd whether the store is a real etcd
+    KeyCluster(Path folder, boolean etcd, String... flags) throws Exception {
+        this.folder = folder;
+        this.endpoint =
+                etcd
+                        ? closer.add(EtcdProcess.start(folder)).endpoint()
+                        : closer.add(new TestStore(folder.resolve("store"))).endpoint();
+        this.store = closer.add(LemeClient.builder().endpoints(endpoint).build());
+        Files.writeString(folder.resolve("policy.yaml"), POLICY);
+        Files.writeString(
+                folder.resolve("tokens"),
+                "root-token,root,0,system:masters\nalice-token,alice,1\nbob-token,bob,2\ncarol-token,carol,3,kv.leme.io:namespace:of-carol\n");
+        this.first =
+                gateway(
+                        Stream.concat(
+                                        Stream.of(flags),
+                                        Stream.of(
+                                                "--audit-policy-file="
+                                                        + folder.resolve("policy.yaml"),
+                                                "--audit-log-path=" + folder.resolve("audit.log")))
+                                .toArray(String[]::new));
+        this.http = closer.add(RawClient.withoutCertificate(Files.readString(first.kubeconfig())));
+    }
+
+    /// Starts a further gateway, which is closed with the cluster.
+    ConfiguredGateway gateway(String... flags) throws Exception {
+        Path data = folder.resolve("gateway-" + ++names);
+        Stream<String> all =
+                Stream.concat(
+                        Stream.of(flags),
+                        Stream.of(
+                                "--token-auth-file=" + folder.resolve("tokens"),
+                                "--authorization-mode=RBAC"));
+        return closer.add(new ConfiguredGateway(data, endpoint, all.toArray(String[]::new)));
+    }
+
+    ConfiguredGateway first() {
+        return first;
+    }
+
+    String endpoint() {
+        return endpoint;
+    }
+
+    /// A client of the store itself.
+    LemeClient store() {
+        return store;
+    }
+
+    String auditLog() throws IOException {
+        return Files.readString(folder.resolve("audit.log"));
+    }
+
+    String newNamespace() throws Exception {
+        return createNamespace("team-" + ++names);
+    }
+
+    String createNamespace(String name) throws Exception {
+        create("/api/v1/namespaces", "{'metadata': {'name': '%s'}}".formatted(name));
+        return name;
+    }
+
+    /// Posts JSON with single quotes.
+    JsonNode create(String path, String object) throws Exception {
+        return json(first.send("POST", path, object.replace('\'', '"')));
+    }
+
+    /// Binds a cluster role in a namespace, and waits until the user has a verb on keys there.
+    void bind(String user, String namespace, String role, String verb) throws Exception {
+        create(
+                RBAC + "/namespaces/" + namespace + "/rolebindings",
+                "{'metadata': {'name': '%s'}, 'roleRef': {'kind': 'ClusterRole', 'name': '%s'}, 'subjects': [{'kind': 'User', 'name': '%s'}]}"
+                        .formatted(user.replace(':', '-'), role, user));
+        awaitAllowed(user, namespace, verb, "keys", "kv.leme.io");
+    }
+
+    void awaitAllowed(String user, String namespace, String verb, String resource, String group) {
+        String review =
+                "{'spec': {'user': '%s', 'resourceAttributes': {'namespace': '%s', 'verb': '%s', 'resource': '%s', 'group': '%s', 'name': 'named'}}}"
+                        .formatted(user, namespace, verb, resource, group);
+        assertEventually(() ->
+                assertThat(
+                                create("/apis/authorization.k8s.io/v1/subjectaccessreviews", review)
+                                        .at("/status/allowed")
+                                        .asBoolean())
+                        .isTrue());
+    }
+
+    HttpResponse<String> send(
+            String user, String method, String path, String body, String... headers)
+            throws Exception {
+        return http.http()
+                .send(
+                        request(user, path, headers)
+                                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString());
+    }
+
+    /// Sends as a member of `system:masters`.
+    HttpResponse<String> admin(String method, String path, String body, String... headers)
+            throws Exception {
+        return send(ROOT, method, path, body, headers);
+    }
+
+    JsonNode get(String path) throws Exception {
+        return json(admin("GET", path, ""));
+    }
+
+    /// @return its revision
+    long put(String path, String value) throws Exception {
+        return json(admin("PUT", path, value)).path("revision").asLong();
+    }
+
+    HttpClient http() {
+        return http.http();
+    }
+
+    HttpRequest.Builder request(String user, String path, String... headers) {
+        var request =
+                HttpRequest.newBuilder(URI.create(http.url() + path))
+                        .header("Authorization", "Bearer " + user + "-token");
+        return headers.length == 0 ? request : request.headers(headers);
+    }
+
+    /// The lines of a watch that has been established.
+    Iterator<String> watch(String user, String path, String... headers) throws Exception {
+        HttpResponse<Stream<String>> response =
+                http.http()
+                        .send(
+                                request(user, path, headers).build(),
+                                HttpResponse.BodyHandlers.ofLines());
+        assertThat(response.statusCode()).isEqualTo(200);
+        return closer.add(response.body()).iterator();
+    }
+
+    LemeClient client(String user, String namespace) {
+        return client(first, "namespace/" + namespace, user + "-token");
+    }
+
+    LemeClient client(ConfiguredGateway gateway, String name, String password) {
+        Path authority = gateway.kubeconfig().resolveSibling("pki/ca.crt");
+        return closer.add(
+                LemeClient.builder()
+                        .endpoints(gateway.url())
+                        .tls(new TlsMaterial(authority, null, null, null))
+                        .user(name, password)
+                        .build());
+    }
+
+    static JsonNode json(HttpResponse<String> response) throws IOException {
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 202);
+        return parse(response.body());
+    }
+
+    static JsonNode parse(String text) throws IOException {
+        return JSON.readTree(text);
+    }
+
+    @Override
+    public void close() {
+        closer.close();
+    }
+}

@@ -1,0 +1,12 @@
+package io.leme.launcher.keys;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+
+@Tag("process")
+class KeySpaceOnEtcdTest extends KeySpaceContract {
+    @Override
+    KeyCluster start(Path folder) throws Exception {
+        return new KeyCluster(folder, true);
+    }
+}
