@@ -56,9 +56,9 @@ public final class BenchCommands {
             oldest, locks, names, large-puts or resumes; `beside` alone means all of them.
             Other scenarios are KIND:MEMBERS:IN_FLIGHT[:SIZE], where KIND is put, put-open,
             rest-put, txn, get, range, range-stream, count, watch, watch-in-turn, watchers,
-            catch-up, stalled-watch, keep-alive, large, failover, move-leader, start or cold.
-            The contender `gateway` is Leme behind one gateway. It runs the puts, txn, get,
-            range, watch, watchers, stalled-watch, keep-alive, start and cold.
+            catch-up, stalled-watch, keep-alive, large, failover, move-leader, start or
+            cold. The contender `gateway` is Leme behind one gateway. It runs the puts,
+            txn, get, range, watch, watchers, stalled-watch, keep-alive, start and cold.
             $ leme bench compare --scenarios put:3:256,open:40:500:3000
             * --scenarios LIST  Scenarios to run, or `all` (default: 11 common ones).
             * --contenders LIST = leme,etcd,ceiling  Servers; the first is compared with the others.
@@ -388,8 +388,9 @@ public final class BenchCommands {
             delivery of its event. Writes time and allocation to stages.txt and stages.json.
             $ leme bench stages --baseline leme-bench-stages/stages.json
             * --baseline FILE  Compare with the stages.json of an earlier run.
-            * --stages LIST  Any of decode, update, patch, encode, parse, envelope, log, apply,
-                sweep, match, fan-out, cache, deliver (default: all).
+            * --stages LIST  Any of decode, update, patch, encode, key-put, key-rest-put, parse,
+                envelope, log, apply, sweep, match, fan-out, cache, deliver, key-fan-out (default:
+                all).
             --duration DURATION = 5s  Length of the measurement of each stage.
             --warm-up DURATION = 7s  Unmeasured time before it.
             * --output-dir --output DIR = leme-bench-stages  Directory for the results.
