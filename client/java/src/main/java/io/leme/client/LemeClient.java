@@ -18,8 +18,9 @@ public interface LemeClient extends AutoCloseable {
         return new LemeClientBuilder();
     }
 
-    /// Builds a client from the variables that `leme env` sets: see
-    /// [LemeClientBuilder#environment]. In the store of `leme up` it may only read and watch.
+    /// Builds a client from the variables that `leme env --keys` sets: see
+    /// [LemeClientBuilder#environment]. After plain `leme env` it reaches the store of `leme up`,
+    /// where it may only read and watch.
     ///
     /// @throws IllegalArgumentException if `ETCDCTL_ENDPOINTS` is not set, or a variable is invalid
     static LemeClient fromEnvironment() {

@@ -173,7 +173,8 @@ public final class LemeClientBuilder {
     LemeClient build(LongSupplier nanoTime) {
         if (environmentRead && endpoints.isEmpty()) {
             throw new IllegalArgumentException(
-                    "ETCDCTL_ENDPOINTS is not set; for `leme up`, run: eval \"$(leme env)\"");
+                    "ETCDCTL_ENDPOINTS is not set; for `leme up`, run:"
+                            + " eval \"$(leme env --keys)\"");
         }
         if (requestConnections < 0) {
             throw new IllegalArgumentException(

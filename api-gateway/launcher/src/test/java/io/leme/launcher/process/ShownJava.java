@@ -20,7 +20,7 @@ import java.util.spi.ToolProvider;
 record ShownJava(String code) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```java\n(.*?)^```$");
     private static final Pattern COMMENT = Pattern.compile(" // (.*)");
-    private static final String ENDPOINT = "http://localhost:2379";
+    private static final String CLIENT = "LemeClient.fromEnvironment()";
 
     /// @param page path from the root of the repository
     static ShownJava firstOn(String page) throws IOException {
@@ -32,11 +32,11 @@ record ShownJava(String code) {
         return COMMENT.matcher(code).results().map(comment -> comment.group(1)).toList();
     }
 
-    /// Compiles the statements in a folder, runs them on a store, and returns the lines that they
-    /// print.
-    List<String> run(String endpoint, Path folder) throws Exception {
-        assertThat(code).contains(ENDPOINT);
-        String statements = code.replace(ENDPOINT, endpoint).replace("System.out", "out");
+    /// Compiles the statements in a folder, runs them with a client, and returns the lines that
+    /// they print.
+    List<String> run(LemeClient client, Path folder) throws Exception {
+        assertThat(code).contains(CLIENT);
+        String statements = code.replace(CLIENT, "given").replace("System.out", "out");
         String source =
                 """
                 import io.leme.client.*;
@@ -44,7 +44,7 @@ record ShownJava(String code) {
                 import io.leme.client.watch.*;
                 import java.util.concurrent.*;
                 public class Example {
-                    public static void run(java.io.PrintWriter out) throws Exception { %s }
+                    public static void run(java.io.PrintWriter out, LemeClient given) throws Exception { %s }
                 }
                 """
                         .formatted(statements);
@@ -53,8 +53,8 @@ record ShownJava(String code) {
         var printed = new StringWriter();
         try (var loader = new URLClassLoader(new URL[] {folder.toUri().toURL()})) {
             loader.loadClass("Example")
-                    .getMethod("run", PrintWriter.class)
-                    .invoke(null, new PrintWriter(printed));
+                    .getMethod("run", PrintWriter.class, LemeClient.class)
+                    .invoke(null, new PrintWriter(printed), client);
         }
         return printed.toString().lines().toList();
     }

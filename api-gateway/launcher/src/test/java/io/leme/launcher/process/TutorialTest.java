@@ -3,19 +3,21 @@ package io.leme.launcher.process;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.client.LemeClient;
 import io.leme.fixtures.Programs;
-import io.leme.launcher.cli.TestStore;
+import io.leme.launcher.cli.InProcessCluster;
 import io.leme.launcher.process.TutorialShell.Job;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the examples of the README, the tutorial and the page on REST, and compares what they print
-/// with the page.
+/// Runs the examples of the README, the tutorial and the pages on keys and REST, and compares what
+/// they print with the page.
 class TutorialTest {
     private static final String TUTORIAL = "docs/tutorial.md";
     private static final String REST = "docs/rest.md";
@@ -25,6 +27,13 @@ class TutorialTest {
     void everyCommandPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
         Programs.require("kubectl", "etcdctl");
         runPage(TUTORIAL, folder);
+    }
+
+    @Test
+    @Tag("process")
+    void everyCallForKeysPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
+        Programs.require("curl", "etcdctl", "kubectl");
+        runPage("docs/keys.md", folder);
     }
 
     /// The folder's name has characters that curl's options have to escape.
@@ -39,7 +48,7 @@ class TutorialTest {
     @Tag("process")
     void theClusterOfTheReadmeSurvivesItsLeaderAndEndsWithItsCommand(@TempDir Path folder)
             throws Exception {
-        Programs.require("curl");
+        Programs.require("curl", "etcdctl", "kubectl");
         try (var shell = new TutorialShell(folder)) {
             Job server =
                     startAndAwaitOutput(
@@ -70,8 +79,19 @@ class TutorialTest {
     void theJavaOfTheReadmePrintsWhatItsCommentsSay(@TempDir Path folder) throws Exception {
         ShownJava example = ShownJava.firstOn("README.md");
 
-        try (var store = new TestStore(folder.resolve("store"))) {
-            assertThat(example.run(store.endpoint(), folder))
+        Path data = folder.resolve("data");
+        try (var cluster = new InProcessCluster(data)) {
+            var variables =
+                    Map.of(
+                            "ETCDCTL_ENDPOINTS",
+                            cluster.client().url(),
+                            "ETCDCTL_CACERT",
+                            data.resolve("pki/ca.crt").toString(),
+                            "ETCDCTL_CERT",
+                            data.resolve("pki/admin.crt").toString(),
+                            "ETCDCTL_KEY",
+                            data.resolve("pki/admin.key").toString());
+            assertThat(example.run(LemeClient.builder().environment(variables).build(), folder))
                     .isNotEmpty()
                     .isEqualTo(example.comments());
         }
