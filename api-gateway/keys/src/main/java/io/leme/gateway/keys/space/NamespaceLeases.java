@@ -14,6 +14,7 @@ import io.leme.wire.rpc.LeaseGrantResponse;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;
 import io.leme.wire.rpc.LeaseKeepAliveResponse;
+import io.leme.wire.rpc.LeaseLeasesRequest;
 import io.leme.wire.rpc.LeaseLeasesResponse;
 import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
@@ -22,7 +23,9 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.ResponseHeader;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
 
 /// The leases of one namespace. It owns a lease while it has the lease's record: a key that is
@@ -184,16 +187,24 @@ public final class NamespaceLeases {
         return response.setTTL(stored.getTTL()).setGrantedTTL(stored.getGrantedTTL()).build();
     }
 
+    /// In the order in which they expire, as in etcd. Only the store's own list has that order.
     public LeaseLeasesResponse list() {
         RangeResponse records =
                 guard.read(Operations.prefix(layout.leases()).setKeysOnly(true).build());
         var response =
                 LeaseLeasesResponse.newBuilder()
                         .setHeader(header(records.getHeader().getRevision()));
-        records.getKvsList()
-                .forEach(each ->
-                        response.addLeases(
-                                LeaseStatus.newBuilder().setID(layout.leaseOf(each.getKey()))));
+        Set<Long> own = new HashSet<>();
+        records.getKvsList().forEach(each -> own.add(layout.leaseOf(each.getKey())));
+        if (!own.isEmpty()) {
+            store
+                    .read(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
+                    .getLeasesList()
+                    .stream()
+                    .map(each -> ids.local(each.getID()))
+                    .filter(own::contains)
+                    .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
+        }
         return response.build();
     }
 
