@@ -142,7 +142,7 @@ final class GrpcReplies {
             case 413 ->
                     message.contains("memory")
                             ? KeyErrors.tooMany("bytes: " + message)
-                            : KeyErrors.of(ErrorReason.REQUEST_TOO_LARGE);
+                            : KeyErrors.oversizeMessage();
             case 429 -> KeyErrors.of(ErrorReason.TOO_MANY_REQUESTS);
             case 504 -> KeyErrors.of(ErrorReason.TIMED_OUT);
             default -> KeyErrors.rejected(ErrorCode.UNAVAILABLE, message);

@@ -38,6 +38,11 @@ public final class KeyErrors {
                 ErrorFamily.NOT_NOW, ErrorCode.RESOURCE_EXHAUSTED, TOO_MANY + what);
     }
 
+    /// etcd's code for a request that its gRPC library refuses, which is above the usual limit.
+    public static StoreException oversizeMessage() {
+        return rejected(ErrorCode.RESOURCE_EXHAUSTED, ErrorReason.REQUEST_TOO_LARGE.text());
+    }
+
     /// Keeps the interrupt, by which the filters tell a missed deadline from other failures.
     public static ApiException interrupted() {
         Thread.currentThread().interrupt();
@@ -55,7 +60,7 @@ public final class KeyErrors {
         return switch (failure.family()) {
             case REJECTED ->
                     failure.code() == ErrorCode.RESOURCE_EXHAUSTED
-                            ? of(ErrorReason.REQUEST_TOO_LARGE)
+                            ? oversizeMessage()
                             : rejected(failure.code(), "the store has refused the request");
             case NOT_NOW ->
                     new StoreException(
