@@ -342,6 +342,13 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
+        <artifactId>leme-raft-store</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.leme</groupId>
         <artifactId>leme-store-api</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

@@ -183,6 +183,12 @@
         </dependency>
         <dependency>
           <groupId>io.leme</groupId>
+          <artifactId>leme-raft-store</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
           <artifactId>leme-fixtures</artifactId>
           <scope>test</scope>
         </dependency>

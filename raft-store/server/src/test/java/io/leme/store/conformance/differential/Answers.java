@@ -122,6 +122,12 @@ final class Answers {
         found.add(new Difference(request, field, text(etcd), text(leme)));
     }
 
+    /// The revision in the header of a response.
+    static long revision(Message response) {
+        var header = response.getDescriptorForType().findFieldByName("header");
+        return ((ResponseHeader) response.getField(header)).getRevision();
+    }
+
     /// The code and text of a refusal, or `OK`.
     static String status(Answer<? extends Message> answer) {
         return switch (answer) {

@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,17 +28,21 @@ public final class KnownDifferences {
         this.lines = lines;
     }
 
-    /// Reads the list of that name from the resources.
-    public static KnownDifferences load(String name) {
+    /// Reads the lists of these names from the resources.
+    public static KnownDifferences load(String... names) {
+        return new KnownDifferences(
+                Arrays.stream(names).flatMap(name -> read(name).stream()).toList());
+    }
+
+    private static List<Line> read(String name) {
         String path = "/io/leme/store/conformance/" + name;
         var resource =
                 Objects.requireNonNull(KnownDifferences.class.getResourceAsStream(path), path);
         try (var reader = new BufferedReader(new InputStreamReader(resource, UTF_8))) {
-            return new KnownDifferences(
-                    reader.lines()
-                            .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                            .map(Line::parse)
-                            .toList());
+            return reader.lines()
+                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                    .map(Line::parse)
+                    .toList();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -6,25 +6,31 @@ import io.leme.store.conformance.differential.step.Step;
 import io.leme.store.conformance.differential.step.StepGenerator;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Member;
+import io.leme.store.conformance.process.WireClient;
 import io.leme.wire.rpc.CompactionRequest;
-import io.leme.wire.rpc.ResponseHeader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
 
 /// One seed played against both servers, until the steps are done or a difference is left
 /// unexplained: after one the two states may differ, and nothing later would mean anything.
-final class Run implements AutoCloseable {
+///
+/// - `leme.conformance.seeds`: seeds, one run each; `1,2` unless given
+/// - `leme.conformance.steps`: steps of a run; each test has its own default
+public final class Run implements AutoCloseable {
     private static final int STREAMS = 3;
 
     private final long seed;
     private final KnownDifferences explanations;
     private final Known known = new Known(STREAMS);
     private final EtcdRelease release;
+    private final Translation translation;
     private final Side etcd;
     private final Side leme;
     private final Watchers watchers;
@@ -36,26 +42,45 @@ final class Run implements AutoCloseable {
     /// @param etcd a fresh etcd
     /// @param leme a fresh store
     Run(long seed, KnownDifferences explanations, Member etcd, Member leme) {
+        this(seed, explanations, etcd, leme.client(), Translation.NONE);
+    }
+
+    private Run(
+            long seed,
+            KnownDifferences explanations,
+            Member etcd,
+            WireClient leme,
+            Translation translation) {
         this.seed = seed;
         this.release = EtcdRelease.of(etcd);
         this.explanations = explanations.from(release);
-        this.etcd = new Side(etcd, STREAMS);
-        this.leme = new Side(leme, STREAMS);
+        this.translation = translation;
+        this.etcd = new Side(etcd.client(), Translation.NONE, STREAMS);
+        this.leme = new Side(leme, translation, STREAMS);
         this.watchers = new Watchers(this.etcd, this.leme, known);
         this.generator = new StepGenerator(seed, known);
     }
 
-    /// Plays so many steps and settles at the end.
-    void play(int steps) {
-        for (int index = 0; index < steps; index++) {
-            playOne(index, generator.next());
-        }
-        playOne(steps, new Step.Settle());
+    /// @param etcd a fresh etcd
+    /// @param namespace a gateway's client in a fresh namespace
+    public static Run ofNamespace(
+            long seed, KnownDifferences explanations, Member etcd, WireClient namespace) {
+        return new Run(seed, explanations, etcd, namespace, new NamespaceTranslation(namespace));
     }
 
-    /// How often etcd gave which answer: what the run was about.
-    Map<String, Integer> tally() {
-        return tally;
+    public static LongStream seeds() {
+        return Arrays.stream(System.getProperty("leme.conformance.seeds", "1,2").split(","))
+                .mapToLong(Long::parseLong);
+    }
+
+    /// Plays the steps, settles, and prints how often etcd gave which answer.
+    public void play(int defaultSteps) {
+        int steps = Integer.getInteger("leme.conformance.steps", defaultSteps);
+        for (int index = 0; index < steps; index++) {
+            playOne(index, translation.playable(generator.next()));
+        }
+        playOne(steps, new Step.Settle());
+        System.out.println("seed " + seed + ": " + tally);
     }
 
     private void playOne(int index, Step step) {
@@ -103,8 +128,11 @@ final class Run implements AutoCloseable {
             watchers.awaitNoneBehind();
         }
         var concurrently = CompletableFuture.supplyAsync(() -> leme.ask(step), executor);
-        Answer<A> expected = etcd.ask(step);
-        Answer<? extends Message> actual = concurrently.join();
+        Answer<A> expected = etcd.ask(translation.forEtcd(step));
+        Answer<A> given = concurrently.join();
+        translation.learn(step.request(), expected, given);
+        Answer<? extends Message> actual =
+                given.isGiven() ? new Answer.Given<>(translation.response(given.orFail())) : given;
         if (release.isAtLeast("3.7")) {
             actual = KeysOnlyLeases.remove(step.request(), actual);
         }
@@ -121,8 +149,7 @@ final class Run implements AutoCloseable {
         if (!(answer instanceof Answer.Given<? extends Message>(Message message))) {
             return;
         }
-        var header = message.getDescriptorForType().findFieldByName("header");
-        known.sawRevision(((ResponseHeader) message.getField(header)).getRevision());
+        known.sawRevision(Answers.revision(message));
         if (request instanceof CompactionRequest compaction) {
             known.sawCompaction(compaction.getRevision());
         }

@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.differential.step.Step;
 import io.leme.store.conformance.process.Answer;
-import io.leme.store.conformance.process.Member;
+import io.leme.store.conformance.process.WireClient;
 import io.leme.store.conformance.process.WireStream;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;
@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// One of the two servers: its member and the streams that are open on it. The last watch stream
+/// One of the two servers: its client and the streams that are open on it. The last watch stream
 /// holds one watcher of every key, by which the others are measured.
 final class Side implements AutoCloseable {
     private static final Duration BOUND = Duration.ofMinutes(2);
@@ -33,40 +33,53 @@ final class Side implements AutoCloseable {
             Pattern.compile("^etcd_debugging_mvcc_slow_watcher_total 0(\\.0)?$", Pattern.MULTILINE);
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
-    private final Member member;
+    private final WireClient client;
+    private final Translation translation;
     private final HttpClient http = HttpClient.newHttpClient();
     private final WireStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> keepAlives;
     private final List<WatchJournal> journals = new ArrayList<>();
 
-    Side(Member member, int streams) {
-        this.member = member;
-        this.keepAlives = member.client().open(LeaseGrpc.getLeaseKeepAliveMethod());
+    Side(WireClient client, Translation translation, int streams) {
+        this.client = client;
+        this.translation = translation;
+        this.keepAlives = client.open(LeaseGrpc.getLeaseKeepAliveMethod());
         for (int i = 0; i <= streams; i++) {
-            journals.add(new WatchJournal(member.client().open(WatchGrpc.getWatchMethod())));
+            journals.add(new WatchJournal(client.open(WatchGrpc.getWatchMethod()), translation));
         }
         var all = WatchCreateRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).setPrevKv(true);
         watch(streams, all.build());
         everything().take(WatchJournal.FIRST);
     }
 
+    /// The answer is not translated, because it may have a revision that is not paired yet.
     <Q extends Message, A extends Message> Answer<A> ask(Step.Unary<Q, A> step) {
-        return member.client().call(step.method(), step.request());
+        return client.call(step.method(), translation.request(step.request()));
     }
 
     Answer<LeaseKeepAliveResponse> keepAlive(long leaseId) {
         int position = keepAlives.size();
         keepAlives.send(LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
         return new Answer.Given<>(
-                keepAlives.await(BOUND, position, "an answer to keep-alive", any -> true));
+                translation.response(
+                        keepAlives.await(BOUND, position, "an answer to keep-alive", any -> true)));
     }
 
     /// Starts a watcher and returns the message that says it is created, or refused.
     WatchResponse watch(int stream, WatchCreateRequest request) {
         var journal = journals.get(stream);
         int position = journal.stream().size();
-        journal.stream().send(WatchRequest.newBuilder().setCreateRequest(request).build());
-        return journal.stream()
-                .await(BOUND, position, "an answer to " + request, WatchResponse::getCreated);
+        journal.stream()
+                .send(
+                        WatchRequest.newBuilder()
+                                .setCreateRequest(translation.request(request))
+                                .build());
+        return translation.response(
+                journal.stream()
+                        .await(
+                                BOUND,
+                                position,
+                                "an answer to " + request,
+                                WatchResponse::getCreated));
     }
 
     /// Waits for the message that ends a watcher by itself.
@@ -97,13 +110,12 @@ final class Side implements AutoCloseable {
     /// Waits until no watcher is behind, as the server's own gauge has it.
     void awaitNoneBehind() {
         Eventually.eventually(
-                member.settings().name() + " has no watcher behind",
-                () -> NONE_BEHIND.matcher(metrics()).find());
+                this + " has no watcher behind", () -> NONE_BEHIND.matcher(metrics()).find());
     }
 
     private String metrics() {
         var request =
-                HttpRequest.newBuilder(URI.create("http://" + member.endpoint() + "/metrics"));
+                HttpRequest.newBuilder(URI.create("http://" + client.endpoint() + "/metrics"));
         try {
             return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
         } catch (IOException failure) {
@@ -116,7 +128,7 @@ final class Side implements AutoCloseable {
 
     @Override
     public String toString() {
-        return member.endpoint();
+        return client.endpoint();
     }
 
     @Override

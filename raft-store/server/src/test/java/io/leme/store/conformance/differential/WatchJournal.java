@@ -19,12 +19,14 @@ final class WatchJournal {
     static final long FIRST = 0;
 
     private final WireStream<WatchRequest, WatchResponse> stream;
+    private final Translation translation;
     private final Map<Long, List<Message>> byWatcher = new HashMap<>();
     private final Map<Long, Last> last = new HashMap<>();
     private int drained;
 
-    WatchJournal(WireStream<WatchRequest, WatchResponse> stream) {
+    WatchJournal(WireStream<WatchRequest, WatchResponse> stream, Translation translation) {
         this.stream = stream;
+        this.translation = translation;
     }
 
     WireStream<WatchRequest, WatchResponse> stream() {
@@ -64,7 +66,7 @@ final class WatchJournal {
     private void drain() {
         List<WatchResponse> fresh = stream.receivedFrom(drained);
         drained += fresh.size();
-        fresh.forEach(this::sort);
+        fresh.forEach(message -> sort(translation.response(message)));
     }
 
     private void sort(WatchResponse message) {

@@ -5,6 +5,9 @@
 /// servers. Answers are compared in code, text and every field but ids and terms; what watchers
 /// receive is compared as one sequence per watcher, and also with what a watcher of everything saw.
 ///
+/// In the place of the store there may be a namespace of a gateway. A *translation* then pairs its
+/// revisions with etcd's.
+///
 /// The etcd is the first on the path, of any release from 3.4 to 3.7. What its release lacks is not
 /// compared.
 ///

@@ -24,11 +24,22 @@ public final class WireClient implements AutoCloseable {
 
     /// A client of the member that listens on this address; connects with the first call.
     public WireClient(InetSocketAddress address, Transport transport) {
+        this(address, transport, new Metadata());
+    }
+
+    /// @param headers of every call
+    public WireClient(InetSocketAddress address, Transport transport, Metadata headers) {
         this.channel =
                 NettyChannelBuilder.forAddress(address, transport.credentials())
+                        .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                         .disableRetry()
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .build();
+    }
+
+    /// The address as `host:port`.
+    public String endpoint() {
+        return channel.authority();
     }
 
     /// One request, one answer, within a minute.
