@@ -193,6 +193,17 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.etcd</groupId>
+          <artifactId>jetcd-core</artifactId>
+          <scope>test</scope>
+          <!-- The gateway brings these. From here they would change its class path. -->
+          <exclusions>
+            <exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion>
+            <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
+            <exclusion><groupId>com.google.guava</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-client</artifactId>
           <scope>test</scope>

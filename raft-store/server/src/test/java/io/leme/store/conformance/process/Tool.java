@@ -22,6 +22,11 @@ public record Tool(int exitCode, String output) {
         return run(etcdctlProcess(words));
     }
 
+    /// `etcdctl` with these words, which reads this file.
+    public static Tool etcdctlFrom(Path input, String... words) {
+        return run(etcdctlProcess(words).redirectInput(input.toFile()));
+    }
+
     /// `etcdctl` with these words, which runs on until it is ended.
     ///
     /// @param output the file that it prints to, errors too
@@ -64,7 +69,6 @@ public record Tool(int exitCode, String output) {
     private static ProcessBuilder builder(List<String> line) {
         var builder = new ProcessBuilder(line).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("ETCD"));
-        builder.environment().put("ETCDCTL_API", "3");
         return builder;
     }
 
