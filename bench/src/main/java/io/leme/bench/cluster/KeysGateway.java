@@ -53,7 +53,7 @@ record KeysGateway(LocalApiServer server, Target target) {
             try (HttpConnections administrator = server.awaitReady().endpoint().connect();
                     var connections = Connections.open(target, 1)) {
                 administrator.awaitStatus(
-                        OutgoingRequest.post(BINDINGS, EDITOR), TIMEOUT, 201, 404);
+                        OutgoingRequest.post(BINDINGS, EDITOR), TIMEOUT, 201, 404, 503);
                 if (!Polling.until(TIMEOUT, () -> LocalCluster.answersRead(connections))) {
                     var _ = connections.revision(TIMEOUT);
                 }
