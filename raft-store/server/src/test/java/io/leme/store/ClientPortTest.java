@@ -16,6 +16,8 @@ import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.TestCertificates.Identity;
+import io.leme.wire.batch.BatchGrpc;
+import io.leme.wire.batch.TxnsRequest;
 import io.leme.wire.history.ChangesRequest;
 import io.leme.wire.history.HistoryGrpc;
 import io.leme.wire.history.KeyRange;
@@ -192,6 +194,8 @@ class ClientPortTest {
         assertThat(history.changes(ofKey.build()).getChangesCount()).isEqualTo(1);
         assertThat(history.locate(LocateRequest.getDefaultInstance()).hasFound()).isTrue();
         assertDenied(() -> keys.put(putRequest("a", "2")));
+        assertDenied(
+                () -> BatchGrpc.newBlockingStub(reader).txns(TxnsRequest.getDefaultInstance()));
         assertDenied(() ->
                 keys.txn(
                         TxnRequest.newBuilder()

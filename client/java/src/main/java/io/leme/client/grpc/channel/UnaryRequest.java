@@ -326,17 +326,18 @@ final class UnaryRequest<ReqT, RespT, T> {
 
         @Override
         public void start(Listener<RespT> listener, Metadata headers) {
-            headers.put(
-                    HEADER,
-                    io.leme.wire.history.Author.newBuilder()
-                            .setUser(cut(author.user()))
-                            .setClient(cut(author.client()))
-                            .setVerb(cut(author.verb()))
-                            .setAuditId(cut(author.auditId()))
-                            .setImpersonator(cut(author.impersonator()))
-                            .build()
-                            .toByteArray());
+            headers.put(HEADER, wire(author).toByteArray());
             super.start(listener, headers);
+        }
+
+        static io.leme.wire.history.Author wire(Author author) {
+            return io.leme.wire.history.Author.newBuilder()
+                    .setUser(cut(author.user()))
+                    .setClient(cut(author.client()))
+                    .setVerb(cut(author.verb()))
+                    .setAuditId(cut(author.auditId()))
+                    .setImpersonator(cut(author.impersonator()))
+                    .build();
         }
 
         private static String cut(String text) {
