@@ -266,9 +266,10 @@ public final class GatewayServer implements AutoCloseable {
             catalog.addComputed(snapshots.resources(api.context().clock()));
             chain = snapshots.gated(chain);
         }
-        checks.attach(api);
         servesApi = true;
         handler.set(FrontProxyHandler.around(chain, settings.trust().proxyHeaders()));
+        // Only now, because the port would otherwise report ready while it refuses all else.
+        checks.attach(api);
 
         api.awaitReady();
         ready.set(true);
