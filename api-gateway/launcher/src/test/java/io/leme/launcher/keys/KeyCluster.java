@@ -30,7 +30,9 @@ final class KeyCluster implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final String POLICY =
-            "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: None, users: ['system:apiserver']}, {level: RequestResponse}]}";
+            "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level:"
+                    + " None, users: ['system:apiserver']}, {level:"
+                    + " RequestResponse}]}";
 
     private final Closer closer = new Closer();
     private final Path folder;
@@ -51,7 +53,12 @@ final class KeyCluster implements AutoCloseable {
         Files.writeString(folder.resolve("policy.yaml"), POLICY);
         Files.writeString(
                 folder.resolve("tokens"),
-                "root-token,root,0,system:masters\nalice-token,alice,1\nbob-token,bob,2\ncarol-token,carol,3,kv.leme.io:namespace:of-carol\n");
+                """
+                root-token,root,0,system:masters
+                alice-token,alice,1
+                bob-token,bob,2
+                carol-token,carol,3,kv.leme.io:namespace:of-carol
+                """);
         this.first =
                 gateway(
                         Stream.concat(
@@ -111,14 +118,18 @@ final class KeyCluster implements AutoCloseable {
     void bind(String user, String namespace, String role, String verb) throws Exception {
         create(
                 RBAC + "/namespaces/" + namespace + "/rolebindings",
-                "{'metadata': {'name': '%s'}, 'roleRef': {'kind': 'ClusterRole', 'name': '%s'}, 'subjects': [{'kind': 'User', 'name': '%s'}]}"
+                ("{'metadata': {'name': '%s'}, 'roleRef': {'kind':"
+                                + " 'ClusterRole', 'name': '%s'}, 'subjects': [{'kind': 'User',"
+                                + " 'name': '%s'}]}")
                         .formatted(user.replace(':', '-'), role, user));
         awaitAllowed(user, namespace, verb, "keys", "kv.leme.io");
     }
 
     void awaitAllowed(String user, String namespace, String verb, String resource, String group) {
         String review =
-                "{'spec': {'user': '%s', 'resourceAttributes': {'namespace': '%s', 'verb': '%s', 'resource': '%s', 'group': '%s', 'name': 'named'}}}"
+                ("{'spec': {'user': '%s', 'resourceAttributes': {'namespace':"
+                                + " '%s', 'verb': '%s', 'resource': '%s', 'group': '%s', 'name':"
+                                + " 'named'}}}")
                         .formatted(user, namespace, verb, resource, group);
         assertEventually(() ->
                 assertThat(

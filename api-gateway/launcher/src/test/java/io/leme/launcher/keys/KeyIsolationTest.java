@@ -68,7 +68,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What a user of one namespace gets, on every call of the protocol and with every field.
 @Tag("server")
 class KeyIsolationTest {
-    private static final long LEASE = 7;
+    static final long LEASE = 7;
     private static final String SECRET = "of-the-victim";
     private static final int REQUESTS_PER_METHOD = Integer.getInteger("leme.keys.requests", 25);
 
@@ -107,6 +107,7 @@ class KeyIsolationTest {
                         ElectionProto.getDescriptor(),
                         HistoryProto.getDescriptor(),
                         TopProto.getDescriptor(),
+                        io.leme.wire.batch.BatchProto.getDescriptor(),
                         FollowProto.getDescriptor())
                 .flatMap(file -> file.getServices().stream())
                 .flatMap(service -> service.getMethods().stream());
@@ -125,17 +126,8 @@ class KeyIsolationTest {
         var random = new RandomMessages(new Random(Long.getLong("leme.keys.seed", 1)), before);
         Set<String> succeeded = new TreeSet<>();
         var lock = LockRequest.newBuilder().setName(ByteString.copyFromUtf8("a")).build();
-        assertThat(
-                        call(
-                                        LockProto.getDescriptor()
-                                                .findServiceByName("Lock")
-                                                .findMethodByName("Lock"),
-                                        lock,
-                                        "alice",
-                                        own,
-                                        false)
-                                .responses())
-                .hasSize(1);
+        var locking = LockProto.getDescriptor().findServiceByName("Lock").findMethodByName("Lock");
+        assertThat(call(locking, lock, "alice", own, false).responses()).hasSize(1);
 
         for (Descriptors.MethodDescriptor method : methods().toList()) {
             for (int i = 0; i < REQUESTS_PER_METHOD; i++) {
@@ -186,13 +178,18 @@ class KeyIsolationTest {
         cluster.bind("bob", cluster.newNamespace(), "admin", "update");
         cluster.create(
                 RBAC + "/clusterroles",
-                "{'metadata': {'name': 'paths'}, 'rules': [{'nonResourceURLs': ['*'], 'verbs': ['*']}]}");
+                "{'metadata': {'name': 'paths'}, 'rules': [{'nonResourceURLs':"
+                        + " ['*'], 'verbs': ['*']}]}");
         cluster.create(
                 RBAC + "/clusterrolebindings",
-                "{'metadata': {'name': 'paths'}, 'roleRef': {'kind': 'ClusterRole', 'name': 'paths'}, 'subjects': [{'kind': 'User', 'name': 'bob'}]}");
+                "{'metadata': {'name': 'paths'}, 'roleRef': {'kind':"
+                        + " 'ClusterRole', 'name': 'paths'}, 'subjects': [{'kind':"
+                        + " 'User', 'name': 'bob'}]}");
         cluster.create(
                 RBAC + "/namespaces/" + other + "/rolebindings",
-                "{'metadata': {'name': 'b'}, 'roleRef': {'kind': 'ClusterRole', 'name': 'view'}, 'subjects': [{'kind': 'User', 'name': 'bob'}]}");
+                "{'metadata': {'name': 'b'}, 'roleRef': {'kind':"
+                        + " 'ClusterRole', 'name': 'view'}, 'subjects': [{'kind':"
+                        + " 'User', 'name': 'bob'}]}");
         cluster.awaitAllowed("bob", other, "get", "pods", "");
         assertEventually(() ->
                 assertThat(cluster.send("bob", "GET", "/metrics", "").statusCode()).isEqualTo(200));
@@ -264,7 +261,9 @@ class KeyIsolationTest {
         String namespace = cluster.newNamespace();
         cluster.create(
                 RBAC + "/clusterroles",
-                "{'metadata': {'name': 'one-key'}, 'rules': [{'apiGroups': ['kv.leme.io'], 'resources': ['keys'], 'resourceNames': ['named'], 'verbs': ['update']}]}");
+                "{'metadata': {'name': 'one-key'}, 'rules': [{'apiGroups':"
+                        + " ['kv.leme.io'], 'resources': ['keys'], 'resourceNames':"
+                        + " ['named'], 'verbs': ['update']}]}");
         cluster.bind("alice", namespace, "one-key", "update");
         Kv kv = cluster.client("alice", namespace).kv();
         ByteSequence named = utf8("named");
@@ -475,74 +474,5 @@ class KeyIsolationTest {
                         .get();
         call.cancel("done", null);
         return new Outcome(responses, end);
-    }
-
-    /// Fills each field with values that aim at what others have in the store.
-    private record RandomMessages(Random random, List<KeyValue> foreign) {
-        Message of(Descriptors.Descriptor type, int depth) {
-            var message = DynamicMessage.newBuilder(type);
-            for (Descriptors.FieldDescriptor field : type.getFields()) {
-                boolean nested =
-                        field.getJavaType() == Descriptors.FieldDescriptor.JavaType.MESSAGE;
-                boolean needed =
-                        field.getName().matches("key|ranges|TTL|create_request|request_range");
-                if ((nested && depth > 3)
-                        || (!needed
-                                && random.nextInt(
-                                                nested || field.getName().equals("range_end")
-                                                        ? 2
-                                                        : 4)
-                                        > 0)) {
-                    continue;
-                }
-                if (field.isRepeated()) {
-                    message.addRepeatedField(field, value(field, depth));
-                } else {
-                    message.setField(field, value(field, depth));
-                }
-            }
-            return message.build();
-        }
-
-        private Object value(Descriptors.FieldDescriptor field, int depth) {
-            KeyValue aim = any(foreign);
-            return switch (field.getJavaType()) {
-                case MESSAGE -> of(field.getMessageType(), depth + 1);
-                case BYTE_STRING ->
-                        ByteString.copyFrom(
-                                any(List.of(
-                                                utf8(""),
-                                                utf8("\0"),
-                                                utf8("\0"),
-                                                utf8("a"),
-                                                utf8("a/7"),
-                                                utf8("../"),
-                                                utf8("/"),
-                                                ByteSequence.copyOf((byte) -1),
-                                                aim.key()))
-                                        .array());
-                case LONG ->
-                        field.getName().equals("TTL")
-                                ? 3600L
-                                : any(
-                                        List.of(
-                                                1L,
-                                                -1L,
-                                                LEASE,
-                                                Long.MIN_VALUE,
-                                                Long.MAX_VALUE,
-                                                aim.lease(),
-                                                aim.modRevision()));
-                case INT -> random.nextInt(3);
-                case BOOLEAN -> true;
-                case ENUM -> any(field.getEnumType().getValues());
-                case STRING -> "root";
-                case FLOAT, DOUBLE -> field.getDefaultValue();
-            };
-        }
-
-        private <T> T any(List<T> choices) {
-            return choices.get(random.nextInt(choices.size()));
-        }
     }
 }

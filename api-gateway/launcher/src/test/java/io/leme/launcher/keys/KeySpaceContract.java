@@ -98,19 +98,9 @@ abstract class KeySpaceContract {
 
         assertThatThrownBy(() -> client.leases().grant(3600))
                 .hasMessageContaining("exceeded quota: count/leases");
-        assertThatThrownBy(() ->
-                        client.kv()
-                                .txn(
-                                        Txn.when(Compare.absent(utf8("a")))
-                                                .otherwise(
-                                                        Operation.nested(
-                                                                Txn.of(
-                                                                        Operation.put(
-                                                                                utf8("b"),
-                                                                                utf8(
-                                                                                        "x"
-                                                                                                .repeat(
-                                                                                                        400))))))))
+        var nested = Operation.nested(Txn.of(Operation.put(utf8("b"), utf8("x".repeat(400)))));
+        var txn = Txn.when(Compare.absent(utf8("a"))).otherwise(nested);
+        assertThatThrownBy(() -> client.kv().txn(txn))
                 .hasMessageContaining("exceeded quota: kv.leme.io/bytes");
         client.kv().put(utf8("a"), utf8("x".repeat(999)));
         assertThat(cluster.store().leases().leases()).hasSizeLessThanOrEqualTo(storeLeases);
@@ -121,6 +111,17 @@ abstract class KeySpaceContract {
                         .isEqualTo(
                                 "{\"count/leases.kv.leme.io\":\"0\",\"kv.leme.io/bytes\":\"1k\"}"));
         client.leases().grant(3600);
+    }
+
+    @Test
+    void aHeartbeatWorksAtTheQuotaOfLeases() throws Exception {
+        String key = "/kv/" + withQuota("'count/leases.kv.leme.io': '1'") + "/worker";
+        cluster.put(key + "?ttl=1h", "first");
+
+        cluster.put(key + "?ttl=1h", "second");
+
+        assertThat(cluster.admin("PUT", key + "2?ttl=1h", "").statusCode()).isEqualTo(403);
+        assertThat(cluster.admin("GET", key, "").body()).isEqualTo("second");
     }
 
     @Test

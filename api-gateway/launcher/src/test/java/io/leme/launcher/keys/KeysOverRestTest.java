@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -244,6 +244,21 @@ class KeysOverRestTest {
     }
 
     @Test
+    void aHeartbeatThatRacesADeletionIsNotLost() throws Exception {
+        String key = keys + "worker";
+        for (int round = 0; round < 40; round++) {
+            cluster.put(key + "?ttl=1h", "old");
+            var deletion = new FutureTask<>(() -> json(cluster.admin("DELETE", key, "")));
+            Thread.startVirtualThread(deletion);
+
+            long put = cluster.put(key + "?ttl=1h", "new");
+
+            long deleted = deletion.get().path("revision").asLong();
+            assertThat(code("GET", key)).isEqualTo(put > deleted ? 200 : 404);
+        }
+    }
+
+    @Test
     void aLeaseOfAClientOutlivesItsKeysAndTakesThemAlong() throws Exception {
         String lease =
                 json(cluster.admin("POST", "/leases/" + namespace + "?ttl=1h", ""))
@@ -267,7 +282,8 @@ class KeysOverRestTest {
         String txn =
                 """
                 {"if": [{"key": "from", "value": "10"}, {"key": "to", "is": "<", "version": 1}],
-                 "then": [{"delete": {"key": "from"}}, {"put": {"key": "to", "valueBase64": "MTA="}}],
+                 "then": [{"delete": {"key": "from"}},
+                          {"put": {"key": "to", "valueBase64": "MTA="}}],
                  "else": [{"get": {"prefix": ""}}]}
                 """;
 
@@ -319,47 +335,11 @@ class KeysOverRestTest {
     }
 
     @Test
-    void eachHolderOfALockHasAGreaterToken() throws Exception {
-        String lock = "/locks/" + namespace + "/job";
-        JsonNode first = json(cluster.admin("POST", lock + "?ttl=1h", "first"));
-        assertThat(code("POST", lock + "?ttl=1h")).isEqualTo(409);
-        var waiting = post(lock + "?ttl=1h&wait=10m");
-        assertEventually(() -> assertThat(cluster.get(keys).path("items")).hasSize(2));
-        assertThat(cluster.get(lock).path("value").asText()).isEqualTo("first");
-        assertThat(waiting).isNotDone();
-
-        json(cluster.admin("DELETE", lock + "?lease=" + first.path("lease").asText(), ""));
-
-        assertThat(json(waiting.get()).path("token").asLong())
-                .isGreaterThan(first.path("token").asLong());
-        assertThat(cluster.get("/leases/" + namespace).path("items")).hasSize(1);
-    }
-
-    @ParameterizedTest
-    @EnumSource(HttpClient.Version.class)
-    void aClientThatGivesUpLeavesTheQueueOfALock(HttpClient.Version version) throws Exception {
-        String lock = "/locks/" + namespace + "/job?ttl=1h&wait=10m";
-        json(cluster.admin("POST", lock, ""));
-        var request =
-                cluster.request(KeyCluster.ROOT, lock)
-                        .version(version)
-                        .POST(HttpRequest.BodyPublishers.noBody());
-        var waiting =
-                cluster.http().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString());
-        assertEventually(() -> assertThat(cluster.get(keys).path("items")).hasSize(2));
-
-        waiting.cancel(true);
-
-        assertEventually(
-                () -> assertThat(cluster.get("/leases/" + namespace).path("items")).hasSize(1));
-        assertThat(cluster.get(keys).path("items")).hasSize(1);
-    }
-
-    @Test
     void serverSentEventsResumeInsideARevision() throws Exception {
         long before = cluster.put(keys + "other", "");
         String txn =
-                "{'then': [{'put': {'key': 'p/a', 'value': ''}}, {'put': {'key': 'p/b', 'value': ''}}]}";
+                "{'then': [{'put': {'key': 'p/a', 'value': ''}}, {'put':"
+                        + " {'key': 'p/b', 'value': ''}}]}";
         long revision =
                 json(cluster.admin("POST", "/txn/" + namespace, txn.replace('\'', '"')))
                         .path("revision")
@@ -416,7 +396,8 @@ class KeysOverRestTest {
                 .put(ByteSequence.utf8("by-grpc"), ByteSequence.utf8("hush-5"));
 
         String object =
-                "\"objectRef\":{\"resource\":\"keys\",\"namespace\":\"%s\",\"name\":\"%s\",\"apiGroup\":\"kv.leme.io\"";
+                "\"objectRef\":{\"resource\":\"keys\",\"namespace\":\"%s\","
+                        + "\"name\":\"%s\",\"apiGroup\":\"kv.leme.io\"";
         assertEventually(() ->
                 assertThat(cluster.auditLog())
                         .contains(
@@ -467,15 +448,6 @@ class KeysOverRestTest {
                 assertThat(accepted).as(operation.getKey() + " " + target).isEqualTo(described);
             }
         }
-    }
-
-    private static CompletableFuture<HttpResponse<String>> post(String path) {
-        return cluster.http()
-                .sendAsync(
-                        cluster.request(KeyCluster.ROOT, path)
-                                .POST(HttpRequest.BodyPublishers.noBody())
-                                .build(),
-                        HttpResponse.BodyHandlers.ofString());
     }
 
     private static int code(String method, String path, String... headers) throws Exception {

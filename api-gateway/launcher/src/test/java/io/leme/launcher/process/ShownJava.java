@@ -44,7 +44,8 @@ record ShownJava(String code) {
                 import io.leme.client.watch.*;
                 import java.util.concurrent.*;
                 public class Example {
-                    public static void run(java.io.PrintWriter out, LemeClient given) throws Exception { %s }
+                    public static void run(java.io.PrintWriter out, LemeClient given)
+                            throws Exception { %s }
                 }
                 """
                         .formatted(statements);

@@ -49,6 +49,11 @@ record EtcdLogin(String namespace, String password) {
     /// The request as the filters see it. As in etcd, a token counts instead of a certificate. The
     /// hidden fields would make the filters encode or compress the reply.
     Request applyTo(Request request) {
+        if (password.equals(CERTIFICATE)
+                && request.header("accept").isEmpty()
+                && request.header("accept-encoding").isEmpty()) {
+            return request;
+        }
         Credentials credentials =
                 password.equals(CERTIFICATE)
                         ? request.credentials()

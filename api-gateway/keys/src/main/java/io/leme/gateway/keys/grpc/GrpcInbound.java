@@ -17,16 +17,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: that of the call takes them.
 final class GrpcInbound<T extends GeneratedMessage> implements AutoCloseable {
-    private static final int MESSAGES_AHEAD = 4;
-
-    private final BlockingQueue<T> messages = new ArrayBlockingQueue<>(MESSAGES_AHEAD);
+    private final BlockingQueue<T> messages;
     private final OpenCall call;
     private final Parser<T> parser;
     private final Thread reader;
     private volatile @Nullable RuntimeException failure;
     private volatile boolean ended;
 
-    GrpcInbound(OpenCall call, Parser<T> parser) {
+    /// @param ahead how many messages may wait
+    GrpcInbound(OpenCall call, Parser<T> parser, int ahead) {
+        this.messages = new ArrayBlockingQueue<>(ahead);
         this.call = call;
         this.parser = parser;
         this.reader = Thread.ofVirtual().name("grpc-reader").unstarted(this::read);

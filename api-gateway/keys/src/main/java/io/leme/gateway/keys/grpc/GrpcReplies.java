@@ -70,8 +70,12 @@ final class GrpcReplies {
 
     /// The reply of the filters as gRPC, whose HTTP status is always 200.
     static Reply converted(Reply reply, Request request) {
-        if (reply.code() == Reply.OK || !(reply instanceof Reply.Full full)) {
+        if (!(reply instanceof Reply.Full full)) {
             return reply;
+        }
+        if (reply.code() == Reply.OK) {
+            // The fields of the filters mean nothing to gRPC's clients, and cost both sides time.
+            return new Reply.Full(Reply.OK, COMPLETE, full.body());
         }
         List<HttpField> fields =
                 reply.fields().stream()

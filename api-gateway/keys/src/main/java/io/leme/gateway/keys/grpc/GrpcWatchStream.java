@@ -36,6 +36,8 @@ final class GrpcWatchStream implements CallSource.Writer {
     /// etcd's default limit of a request, at which it cuts responses.
     private static final int FRAGMENT_BYTES = 3 << 19;
 
+    private static final int REQUESTS_AHEAD = 4;
+
     private final OpenCall call;
     private final GatewayHeaders headers;
     private final Map<Long, KeyWatch> watches = new HashMap<>();
@@ -52,7 +54,8 @@ final class GrpcWatchStream implements CallSource.Writer {
     @Override
     public void write(Reply.Sink sink) throws InterruptedException {
         long notified = call.now();
-        try (var requests = new GrpcInbound<>(call, io.leme.wire.rpc.WatchRequest.parser())) {
+        try (var requests =
+                new GrpcInbound<>(call, io.leme.wire.rpc.WatchRequest.parser(), REQUESTS_AHEAD)) {
             while (true) {
                 call.await();
                 for (var request : requests.take()) {

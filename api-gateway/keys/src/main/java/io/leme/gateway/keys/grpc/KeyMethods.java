@@ -16,6 +16,7 @@ import io.leme.gateway.keys.space.KeyCaller;
 import io.leme.gateway.keys.space.KeyRequest;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
+import io.leme.gateway.keys.space.NamespaceLeases;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.wire.history.ChangesRequest;
@@ -36,15 +37,20 @@ import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 
 /// The services KV, Watch and Lease of etcd, and Leme's History.
 record KeyMethods(GatewayHeaders headers) {
     private static final String KV = "/etcdserverpb.KV/";
     private static final String LEASE = "/etcdserverpb.Lease/";
+
+    /// So many renewals of a stream run at once, because a client has one stream for all its
+    /// leases.
+    private static final int RENEWALS = 128;
 
     void addTo(Map<String, GrpcMethod> all) {
         all.put(KV + "Range", operation(RangeRequest.parser(), LIST, Operations::of, this::range));
@@ -118,15 +124,19 @@ record KeyMethods(GatewayHeaders headers) {
     }
 
     private void keepAlive(OpenCall call, Reply.Sink sink) throws InterruptedException {
-        List<Message> responses = new ArrayList<>();
-        try (var requests = new GrpcInbound<>(call, LeaseKeepAliveRequest.parser())) {
+        NamespaceLeases leases = call.keys().leases();
+        try (var requests = new GrpcInbound<>(call, LeaseKeepAliveRequest.parser(), RENEWALS)) {
             while (!requests.isEnded()) {
                 call.await();
-                for (LeaseKeepAliveRequest request : requests.take()) {
-                    var response = call.keys().leases().keepAlive(request.getID());
-                    responses.add(Message.of(GrpcFrames.framed(headers.completed(response))));
-                    call.send(sink, responses);
-                }
+                call.send(
+                        sink,
+                        requests.take().stream()
+                                .gather(
+                                        Gatherers.mapConcurrent(
+                                                RENEWALS, each -> leases.keepAlive(each.getID())))
+                                .map(response ->
+                                        Message.of(GrpcFrames.framed(headers.completed(response))))
+                                .collect(Collectors.toCollection(ArrayList::new)));
             }
         }
     }

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Keys and values in JSON. Bytes are text if they are UTF-8; otherwise they are in base64, in a
 /// field whose name ends with `Base64`. Lease IDs are hexadecimal text, as etcdctl prints them.
@@ -20,6 +21,9 @@ final class KeyJson {
 
     private static final JsonFactory FACTORY =
             JsonFactory.builder().recyclerPool(JsonRecyclerPools.newBoundedPool(64)).build();
+
+    /// The names and the numbers of a key.
+    private static final int FIELD_BYTES = 100;
 
     private final JsonGenerator json;
 
@@ -47,6 +51,26 @@ final class KeyJson {
 
     static Reply.Full reply(Fields fields) {
         return Reply.json(Reply.OK, line(fields));
+    }
+
+    /// The memory that it takes to encode keys. A control character becomes six bytes, and the text
+    /// is in a growing buffer and in its copy.
+    static long encodingBytes(Stream<KeyValue> kvs) {
+        return 3
+                * kvs.mapToLong(kv ->
+                                FIELD_BYTES
+                                        + escapedBytes(kv.getKey())
+                                        + escapedBytes(kv.getValue()))
+                        .sum();
+    }
+
+    private static long escapedBytes(ByteString bytes) {
+        long size = 0;
+        for (ByteString.ByteIterator each = bytes.iterator(); each.hasNext(); ) {
+            byte next = each.nextByte();
+            size += next >= 0 && next < ' ' ? 6 : next == '"' || next == '\\' || next < 0 ? 2 : 1;
+        }
+        return size;
     }
 
     static Optional<Long> leaseId(String text) {

@@ -116,7 +116,7 @@ record RestKeys(RestTarget target, Request request) {
         RangeResponse page = keys.range(range.build(), caller);
         long revision =
                 range.getRevision() > 0 ? range.getRevision() : page.getHeader().getRevision();
-        RequestMemory.charge(2L * page.getSerializedSize());
+        RequestMemory.charge(KeyJson.encodingBytes(page.getKvsList().stream()));
         return KeyJson.reply(json -> {
             json.number("revision", revision);
             if (page.getMore()) {
@@ -154,31 +154,74 @@ record RestKeys(RestTarget target, Request request) {
         List<Compare> conditions = conditions(key);
         byte[] value = request.body().get();
         RequestMemory.charge((long) COPIES * value.length);
-        Optional<LeaseGrantResponse> granted =
-                target.ttlSeconds().map(seconds -> keys.leases().grantImplicit(seconds, caller));
-        long lease = granted.map(LeaseGrantResponse::getID).orElseGet(target::lease);
         var put =
                 PutRequest.newBuilder()
                         .setKey(key)
-                        .setValue(UnsafeByteOperations.unsafeWrap(value))
-                        .setLease(lease)
-                        .setPrevKv(granted.isPresent());
-        long unused = granted.isPresent() ? lease : 0;
+                        .setValue(UnsafeByteOperations.unsafeWrap(value));
+        if (target.ttlSeconds().isEmpty()) {
+            long lease = target.lease();
+            return written(
+                    write(
+                            key,
+                            Operations.of(put.setLease(lease).build()),
+                            conditions,
+                            keys,
+                            caller),
+                    lease,
+                    0);
+        }
+        long seconds = target.ttlSeconds().orElseThrow();
+        // A put that fails its condition must not renew anything.
+        Optional<Reply> renewed =
+                conditions.isEmpty() ? renew(put, seconds, keys, caller) : Optional.empty();
+        if (renewed.isPresent()) {
+            return renewed.get();
+        }
+
+        LeaseGrantResponse granted = keys.leases().grantImplicit(seconds, caller);
+        long unused = granted.getID();
         try {
+            put.setLease(granted.getID()).setPrevKv(true);
             NamespaceKeys.Result result =
                     write(key, Operations.of(put.build()), conditions, keys, caller);
             unused = result.response().getResponsePut().getPrevKv().getLease();
-            return KeyJson.reply(
-                            json -> {
-                                json.number("revision", result.revision()).lease(lease);
-                                if (granted.isPresent()) {
-                                    json.number("ttl", granted.get().getTTL());
-                                }
-                            })
-                    .with("etag", etag(result.revision()));
+            return written(result, granted.getID(), granted.getTTL());
         } finally {
             keys.leases().release(unused);
         }
+    }
+
+    /// A heartbeat renews the lease that its key has, so that it also works at the quota of leases.
+    /// It writes only if the key still has it, because whoever removes the key revokes the lease.
+    private static Optional<Reply> renew(
+            PutRequest.Builder put, long seconds, NamespaceKeys keys, KeyCaller caller) {
+        var read = RangeRequest.newBuilder().setKey(put.getKey()).build();
+        long lease = Operations.first(keys.range(read, caller)).map(KeyValue::getLease).orElse(0L);
+        if (!keys.leases().renewImplicit(lease, seconds)) {
+            return Optional.empty();
+        }
+        var txn =
+                TxnRequest.newBuilder()
+                        .addCompare(
+                                Compare.newBuilder()
+                                        .setKey(put.getKey())
+                                        .setTarget(Compare.CompareTarget.LEASE)
+                                        .setLease(lease))
+                        .addSuccess(Operations.of(put.setLease(lease).build()));
+        return Optional.of(keys.run(Operations.of(txn.build()), caller))
+                .filter(result -> result.response().getResponseTxn().getSucceeded())
+                .map(result -> written(result, lease, seconds));
+    }
+
+    private static Reply written(NamespaceKeys.Result result, long lease, long ttlSeconds) {
+        return KeyJson.reply(
+                        json -> {
+                            json.number("revision", result.revision()).lease(lease);
+                            if (ttlSeconds > 0) {
+                                json.number("ttl", ttlSeconds);
+                            }
+                        })
+                .with("etag", etag(result.revision()));
     }
 
     private Reply delete(ByteString key, NamespaceKeys keys, KeyCaller caller) {

@@ -22,7 +22,6 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.kv.KeyValue;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /// `/locks/NAMESPACE/NAME`. A lock is held by a lease, and its fencing token is the revision that
 /// has created its key, so each holder has a greater one.
@@ -46,44 +45,43 @@ record RestLocks(RestTarget target, Request request) {
                         .map(seconds -> keys.leases().grantImplicit(seconds, caller).getID())
                         .orElseGet(this::lease);
         var lock = new KeyLock(keys, caller, target.name());
-        KeyLock.Ticket ticket = releasingOnFailure(keys, lease, () -> lock.join(lease, value));
-        OpenCall call = releasingOnFailure(keys, lease, () -> lock.open(ticket));
-        if (target.ttlSeconds().isPresent()) {
-            call.renewWhileOpen(lease);
+        Runnable abandon = () -> target.ttlSeconds().ifPresent(_ -> keys.leases().abandon(lease));
+        KeyLock.Ticket ticket;
+        OpenCall call;
+        try {
+            ticket = lock.join(lease, value);
+            call = lock.open(ticket);
+        } catch (StoreException | ApiException failure) {
+            abandon.run();
+            throw failure;
         }
+        target.ttlSeconds().ifPresent(_ -> call.renewWhileOpen(lease));
         return CallSource.pending(
                 call,
-                () -> {
-                    boolean held = false;
-                    try {
-                        held = lock.await(ticket, call, wait).isPresent();
-                    } finally {
-                        if (!held) {
-                            keys.leases().release(lease);
-                        }
-                    }
-                    if (!held) {
-                        throw ApiErrors.of(
-                                StatusReason.CONFLICT,
-                                "the lock %s is held by another lease"
-                                        .formatted(GoText.quoted(target.name().toStringUtf8())));
-                    }
-                    long seconds = keys.leases().keepAlive(lease).getTTL();
-                    if (seconds <= 0) {
-                        throw KeyErrors.of(ErrorReason.LEASE_NOT_FOUND);
-                    }
-                    return KeyJson.reply(json ->
-                            json.bytes("key", ticket.key())
-                                    .number("token", ticket.revision())
-                                    .lease(lease)
-                                    .number("ttl", seconds));
-                },
-                failure ->
-                        StatusReply.json(
-                                (failure instanceof StoreException store
-                                                ? KeyErrors.status(store)
-                                                : (ApiException) failure)
-                                        .status()));
+                () -> held(lock.await(ticket, call, wait).isPresent(), ticket, keys, lease),
+                failure -> {
+                    abandon.run();
+                    return StatusReply.json(KeyErrors.statusOf(failure).status());
+                });
+    }
+
+    /// The holder begins with the whole time to live.
+    private Reply.Full held(boolean held, KeyLock.Ticket ticket, NamespaceKeys keys, long lease) {
+        if (!held) {
+            throw ApiErrors.of(
+                    StatusReason.CONFLICT,
+                    "the lock is held by an older key below "
+                            + GoText.quoted(target.name().toStringUtf8() + "/"));
+        }
+        long seconds = keys.leases().keepAlive(lease).getTTL();
+        if (seconds <= 0) {
+            throw KeyErrors.of(ErrorReason.LEASE_NOT_FOUND);
+        }
+        return KeyJson.reply(json ->
+                json.bytes("key", ticket.key())
+                        .number("token", ticket.revision())
+                        .lease(lease)
+                        .number("ttl", seconds));
     }
 
     private Reply holder(NamespaceKeys keys, KeyCaller caller) {
@@ -122,14 +120,5 @@ record RestLocks(RestTarget target, Request request) {
             throw ApiErrors.badRequest("a lock needs the parameter lease, or ttl for a new lease");
         }
         return target.lease();
-    }
-
-    private static <T> T releasingOnFailure(NamespaceKeys keys, long lease, Supplier<T> step) {
-        try {
-            return step.get();
-        } catch (StoreException | ApiException failure) {
-            keys.leases().release(lease);
-            throw failure;
-        }
     }
 }

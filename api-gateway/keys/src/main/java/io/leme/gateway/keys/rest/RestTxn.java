@@ -17,6 +17,7 @@ import io.leme.gateway.registry.memory.StrictField;
 import io.leme.machinery.codec.TreeCost;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.RangeRequest;
@@ -88,6 +89,15 @@ final class RestTxn {
 
     private static Reply reply(NamespaceKeys.Result result) {
         TxnResponse response = result.response().getResponseTxn();
+        long bytes =
+                KeyJson.encodingBytes(
+                        response.getResponsesList().stream()
+                                .flatMap(each -> each.getResponseRange().getKvsList().stream()));
+        try {
+            RequestMemory.charge(bytes);
+        } catch (ApiException refused) {
+            throw ApiErrors.timeout("the transaction has run, but " + refused.status().message());
+        }
         return KeyJson.reply(json ->
                 json.flag("succeeded", response.getSucceeded())
                         .number("revision", result.revision())

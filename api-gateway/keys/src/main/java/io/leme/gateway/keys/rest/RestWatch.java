@@ -3,7 +3,6 @@ package io.leme.gateway.keys.rest;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import io.leme.client.error.StoreException;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
@@ -132,7 +131,7 @@ final class RestWatch implements CallSource.Writer {
             }
             if (call.now() - reported >= PROGRESS_NANOS) {
                 reported = call.now();
-                call.progress(List.of(watch)).ifPresent(this::addProgress);
+                call.progress(List.of(watch)).ifPresentOrElse(this::addProgress, this::addComment);
             }
         }
     }
@@ -140,19 +139,19 @@ final class RestWatch implements CallSource.Writer {
     @Override
     public List<HttpField> end(Optional<RuntimeException> failure, Reply.Sink sink)
             throws InterruptedException {
-        ApiException error =
-                failure.orElseThrow() instanceof StoreException store
-                        ? KeyErrors.status(store)
-                        : (ApiException) failure.orElseThrow();
+        ApiException error = KeyErrors.statusOf(failure.orElseThrow());
         ObjectNode line = JsonNodeFactory.instance.objectNode().put("type", "ERROR");
         line.set("status", error.status().toJson());
         boolean _ = sink.write(List.of(framed("", JsonText.line(JsonText.compact(line)))));
         return List.of();
     }
 
-    private void add(List<KeyEvent> events) {
-        KeyEvent.Form form =
-                watch.request().getPrevKv() ? KeyEvent.Form.JSON_WITH_PREVIOUS : KeyEvent.Form.JSON;
+    private void add(List<KeyEvent> events) throws InterruptedException {
+        boolean previous = watch.request().getPrevKv();
+        KeyEvent.Form form = previous ? KeyEvent.Form.JSON_WITH_PREVIOUS : KeyEvent.Form.JSON;
+        call.reserve(
+                KeyJson.encodingBytes(events.stream().flatMap(event -> event.unencoded(form))));
+
         long count = 0;
         for (int i = 0; i < events.size(); i++) {
             KeyEvent event = events.get(i);
@@ -185,6 +184,12 @@ final class RestWatch implements CallSource.Writer {
                                     json.text("type", "PROGRESS").number("revision", revision))));
         } else if (serverSent) {
             messages.add(Message.of(("id: " + revision + "\n\n").getBytes(StandardCharsets.UTF_8)));
+        }
+    }
+
+    private void addComment() {
+        if (serverSent) {
+            messages.add(Message.of(":\n\n".getBytes(StandardCharsets.UTF_8)));
         }
     }
 

@@ -20,16 +20,16 @@ final class ByteRate {
         this.lastNanos = nanoTime.getAsLong();
     }
 
-    /// @return false if the bucket lacks these bytes
-    synchronized boolean tryTake(long bytes, long capacityBytes) {
+    synchronized boolean has(long bytes, long capacityBytes) {
         long now = nanoTime.getAsLong();
         takenBytes =
                 Math.max(0, takenBytes - (double) capacityBytes * (now - lastNanos) / PERIOD_NANOS);
         lastNanos = now;
-        if (takenBytes + bytes > capacityBytes) {
-            return false;
-        }
+        return takenBytes + bytes <= capacityBytes;
+    }
+
+    /// Counts bytes that were written, also beyond the capacity.
+    synchronized void take(long bytes) {
         takenBytes += bytes;
-        return true;
     }
 }

@@ -35,8 +35,9 @@ public final class KeyLock {
     /// A key in the queue.
     ///
     /// @param revision that has created it, which is its fencing token
+    /// @param created whether this call has created it
     /// @param first whether it held the lock at once
-    public record Ticket(ByteString key, long revision, boolean first) {}
+    public record Ticket(ByteString key, long revision, boolean created, boolean first) {}
 
     public KeyLock(NamespaceKeys keys, KeyCaller caller, ByteString name) {
         this.keys = keys;
@@ -71,16 +72,19 @@ public final class KeyLock {
         return new Ticket(
                 key,
                 revision,
+                present.isEmpty(),
                 response.getResponses(1).getResponseRange().getKvs(0).getCreateRevision()
                         == revision);
     }
 
-    /// Admits the wait of a key, which leaves the queue if that is refused.
+    /// Admits the wait of a key. If that is refused, the call has changed nothing.
     public OpenCall open(Ticket ticket) {
         try {
             return keys.open(caller);
         } catch (StoreException refused) {
-            leave(ticket);
+            if (ticket.created()) {
+                leave(ticket);
+            }
             throw refused;
         }
     }
@@ -102,7 +106,8 @@ public final class KeyLock {
                             : awaitOlder(ticket, call, new WaitLimit(timeout));
             return held;
         } finally {
-            if (held.isEmpty()) {
+            // A call that only asks leaves the key to the one that waits with it.
+            if (held.isEmpty() && (ticket.created() || timeout.isPositive())) {
                 leave(ticket);
             }
         }

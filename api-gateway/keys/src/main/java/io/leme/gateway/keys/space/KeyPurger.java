@@ -46,7 +46,7 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
     private static final Duration SEARCH_INTERVAL = Duration.ofMinutes(10);
 
     /// Each deletion is one revision, which watchers of the store get whole.
-    private static final int PAGE_KEYS = 500;
+    private static final int PAGE_KEYS = 2000;
 
     private final SpaceContext context;
     private final KeyCalls store;
@@ -157,7 +157,7 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
                         .anyMatch(each -> each.meta().uid().equals(uid))) {
             return;
         }
-        for (; page.getKvsCount() > 0; page = store.range(keys)) {
+        while (page.getKvsCount() > 0) {
             // The records follow the keys, so their leases have no others by now. They are read
             // again,
             // because newer etcds leave the lease out of a key without its value.
@@ -171,13 +171,14 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
             }
             var delete =
                     DeleteRangeRequest.newBuilder()
-                            .setKey(layout.space())
+                            .setKey(page.getKvs(0).getKey())
                             .setRangeEnd(
                                     page.getKvsList()
                                             .getLast()
                                             .getKey()
                                             .concat(SpaceLayout.NO_END));
             var _ = store.write(KVGrpc.getDeleteRangeMethod(), delete.build(), Author.NONE);
+            page = store.range(keys.toBuilder().setKey(delete.getRangeEnd()).build());
         }
     }
 

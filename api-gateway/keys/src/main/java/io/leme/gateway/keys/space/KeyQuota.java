@@ -1,6 +1,7 @@
 package io.leme.gateway.keys.space;
 
 import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyAmounts;
@@ -93,14 +94,48 @@ final class KeyQuota {
     /// Runs a stored operation that has a put.
     NamespaceGuard.Done write(RequestOp operation, Author author) throws InterruptedException {
         KeyAmounts limits = limits();
-        KeyAmounts most = growth(operation, Map.of());
+        long bytes = historyBytes(operation);
         long capacity =
                 Math.min(
                         REWRITES * Math.max(limits.bytes(), KeyLimits.DEFAULT.bytes()),
                         storeBytes.getAsLong() / 4);
-        if (!rate.tryTake(most.bytes(), capacity)) {
+        if (!rate.has(bytes, capacity)) {
             throw KeyErrors.tooMany("bytes written in the last minutes");
         }
+        try {
+            NamespaceGuard.Done done = admit(operation, limits, author);
+            if (hasPut(done.response())) {
+                rate.take(bytes);
+            }
+            return done;
+        } catch (StoreException failure) {
+            // The store usually applies a write that its client has cancelled.
+            if (failure.family() == ErrorFamily.UNKNOWN_OUTCOME) {
+                rate.take(bytes);
+            }
+            throw failure;
+        }
+    }
+
+    /// The most that the puts add to the history. One that keeps its value stores it again.
+    private long historyBytes(RequestOp operation) {
+        long[] bytes = {0};
+        Operations.forEach(
+                operation,
+                each -> {
+                    PutRequest put = each.getRequestPut();
+                    bytes[0] +=
+                            put.getKey().size()
+                                    + (put.getIgnoreValue()
+                                            ? feed.largestBytes()
+                                            : put.getValue().size());
+                });
+        return bytes[0];
+    }
+
+    private NamespaceGuard.Done admit(RequestOp operation, KeyAmounts limits, Author author)
+            throws InterruptedException {
+        KeyAmounts most = growth(operation, Map.of());
         if (reserve(most, limits.minus(MARGIN)).isPresent()) {
             return settled(most, () -> Optional.of(guard.run(operation, author))).orElseThrow();
         }

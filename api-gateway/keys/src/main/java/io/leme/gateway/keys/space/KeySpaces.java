@@ -1,5 +1,6 @@
 package io.leme.gateway.keys.space;
 
+import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyErrors;
@@ -130,16 +131,24 @@ public final class KeySpaces implements AutoCloseable {
 
     private long storeBytes() {
         if (storeBytes == 0) {
-            StatusResponse status =
-                    context.store()
-                            .read(
-                                    MaintenanceGrpc.getStatusMethod(),
-                                    StatusRequest.getDefaultInstance());
-            boolean untold = status.getVersion().matches("3\\.[0-6]\\..*");
-            storeBytes =
-                    status.getDbSizeQuota() > 0
-                            ? status.getDbSizeQuota()
-                            : untold ? ETCD_QUOTA_BYTES : Long.MAX_VALUE;
+            try {
+                StatusResponse status =
+                        context.store()
+                                .read(
+                                        MaintenanceGrpc.getStatusMethod(),
+                                        StatusRequest.getDefaultInstance());
+                long unreported =
+                        status.getVersion().matches("3\\.[0-6]\\..*")
+                                ? ETCD_QUOTA_BYTES
+                                : Long.MAX_VALUE;
+                storeBytes = status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : unreported;
+            } catch (StoreException failure) {
+                if (failure.family() != ErrorFamily.REJECTED) {
+                    throw failure;
+                }
+                // With users, etcd tells only root.
+                storeBytes = ETCD_QUOTA_BYTES;
+            }
         }
         return storeBytes;
     }

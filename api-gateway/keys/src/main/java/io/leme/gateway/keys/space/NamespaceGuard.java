@@ -153,6 +153,11 @@ final class NamespaceGuard {
 
     private Optional<Done> send(TxnRequest guard, RequestOp operation, Author author) {
         KeyCalls store = context.store();
+        if (operation.hasRequestTxn() && !Operations.isWrite(operation)) {
+            // A nested transaction would pass the log, so the guard follows the read instead.
+            Done read = unguarded(operation, author);
+            return holds(guard, author) ? Optional.of(read) : Optional.empty();
+        }
         try {
             TxnResponse response =
                     store.txn(guard.toBuilder().addSuccess(operation).build(), operation, author);
@@ -171,14 +176,18 @@ final class NamespaceGuard {
         // largest
         // ones follow their guard. If the namespace ends in between, they count as made before
         // that.
-        if (!store.txn(guard, Operations.of(guard), author).getSucceeded()) {
-            return Optional.empty();
-        }
-        TxnResponse response = store.txn(operation.getRequestTxn(), operation, author);
-        return Optional.of(
-                new Done(
-                        ResponseOp.newBuilder().setResponseTxn(response).build(),
-                        response.getHeader().getRevision()));
+        return holds(guard, author) ? Optional.of(unguarded(operation, author)) : Optional.empty();
+    }
+
+    private boolean holds(TxnRequest guard, Author author) {
+        return context.store().txn(guard, Operations.of(guard), author).getSucceeded();
+    }
+
+    private Done unguarded(RequestOp operation, Author author) {
+        TxnResponse response = context.store().txn(operation.getRequestTxn(), operation, author);
+        return new Done(
+                ResponseOp.newBuilder().setResponseTxn(response).build(),
+                response.getHeader().getRevision());
     }
 
     private void refresh() {

@@ -1,7 +1,9 @@
 package io.leme.gateway.keys.space;
 
 import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
@@ -80,12 +82,7 @@ public final class NamespaceLeases {
         }
         ids.prepareGrant();
         long stored = ids.stored(id);
-        long seconds =
-                store.write(
-                                LeaseGrpc.getLeaseGrantMethod(),
-                                request.toBuilder().setID(stored).build(),
-                                Author.NONE)
-                        .getTTL();
+        long seconds = grantStored(request.toBuilder().setID(stored).build());
         boolean recorded = false;
         try {
             long revision =
@@ -106,10 +103,40 @@ public final class NamespaceLeases {
             throw KeyErrors.interrupted();
         } finally {
             if (!recorded) {
-                Cleanup.attempt(
-                        "revoke a lease that has no record", () -> store.revokeIfPresent(stored));
+                discard(stored);
             }
         }
+    }
+
+    /// @return the time to live
+    private long grantStored(LeaseGrantRequest stored) {
+        try {
+            return store.write(LeaseGrpc.getLeaseGrantMethod(), stored, Author.NONE).getTTL();
+        } catch (StoreException failure) {
+            if (failure.family() == ErrorFamily.UNKNOWN_OUTCOME) {
+                discard(stored.getID());
+            }
+            throw failure;
+        }
+    }
+
+    /// Revokes an implicit lease of which the client will not learn, so that its key does not block
+    /// a lock. Its ID is random, so a late attempt can't hit another lease.
+    public void abandon(long id) {
+        Cleanup.untilDone("revoke an abandoned lease", () -> store.revokeIfPresent(ids.stored(id)));
+    }
+
+    private void discard(long storedId) {
+        Cleanup.attempt("revoke an unused lease", () -> store.revokeIfPresent(storedId));
+    }
+
+    /// Renews an implicit lease, if it was granted for so many seconds.
+    public boolean renewImplicit(long id, long seconds) {
+        return id != 0
+                && Operations.first(record(id))
+                        .filter(each -> each.getValue().toStringUtf8().equals(seconds + IMPLICIT))
+                        .isPresent()
+                && keepAlive(id).getTTL() > 0;
     }
 
     /// @return the revision of the store

@@ -8,6 +8,8 @@ import io.leme.gateway.keys.watch.NextEvents;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.rpc.WatchCreateRequest;
 import java.time.Duration;
 import java.util.Collection;
@@ -38,6 +40,8 @@ public final class OpenCall implements AutoCloseable {
 
     /// Two writes may wait for a client. Larger ones are charged to the request.
     private static final long SMALL_WRITE_BYTES = BYTES / 2;
+
+    private static final int ATTEMPTS_TO_GROW = 10;
 
     private final NamespaceKeys keys;
     private final KeyCaller caller;
@@ -199,7 +203,7 @@ public final class OpenCall implements AutoCloseable {
         }
         check();
         if (renewed != 0) {
-            var _ = keys.leases().keepAlive(renewed);
+            Cleanup.attempt("renew the lease of a waiter", () -> keys.leases().keepAlive(renewed));
         }
         if (!watches.isEmpty()) {
             keys.feed().ensureRunning();
@@ -230,9 +234,9 @@ public final class OpenCall implements AutoCloseable {
     }
 
     /// @return the first revision that the caller may read
-    private long beginRead(long from) {
+    private long beginRead(long from, long bytes) throws InterruptedException {
+        reserve(bytes);
         check();
-        charged = true;
         long oldest = keys.context().oldestRevision().getAsLong();
         return Math.max(
                 from < oldest && caller.mayReadHistory() ? 0 : oldest,
@@ -263,7 +267,7 @@ public final class OpenCall implements AutoCloseable {
         int bytes = Message.size(messages);
         boolean large = bytes > SMALL_WRITE_BYTES && memory.isPresent();
         if (large) {
-            memory.orElseThrow().requireWorkspace(2L * bytes);
+            reserve(2L * bytes);
             memory.orElseThrow().awaitClient();
         }
         // The second write returns when the first has been consumed.
@@ -271,11 +275,32 @@ public final class OpenCall implements AutoCloseable {
             throw new InterruptedException("the client has disconnected");
         }
         messages.clear();
-        charged |= large;
+
         releaseMemory();
     }
 
-    /// Releases what reads of past events have reserved.
+    /// Reserves memory until the next [#send] has ended. It waits for as long as that takes,
+    /// because the client would only come back for the same events. A call that already holds
+    /// memory gives up after a while, because such calls could wait for each other.
+    public void reserve(long bytes) throws InterruptedException {
+        boolean holds = charged;
+        for (int attempt = 1; bytes > BYTES && memory.isPresent(); attempt++) {
+            try {
+                charged = true;
+                memory.get().requireWorkspace(bytes);
+                return;
+            } catch (ApiException refused) {
+                refused.throwUnless(StatusReason.TOO_MANY_REQUESTS);
+                if (holds && attempt == ATTEMPTS_TO_GROW) {
+                    throw refused;
+                }
+                Thread.sleep(CHECK_INTERVAL);
+                check();
+            }
+        }
+    }
+
+    /// Releases what was reserved.
     void releaseMemory() {
         if (charged) {
             charged = false;

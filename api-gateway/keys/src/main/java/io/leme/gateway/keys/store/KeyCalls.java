@@ -9,6 +9,7 @@ import io.leme.client.error.StoreException;
 import io.leme.client.grpc.GrpcKv;
 import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.ResponseLimit;
+import io.leme.client.grpc.channel.TxnBatcher;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.stream.GrpcWatches;
 import io.leme.client.kv.Author;
@@ -45,6 +46,7 @@ public final class KeyCalls {
 
     private final LemeClient client;
     private final UnaryCalls calls;
+    private final TxnBatcher batcher;
     private final boolean writable;
     private final WorkGate gate;
     private final MemoryBudget memory;
@@ -59,6 +61,7 @@ public final class KeyCalls {
             BooleanSupplier reliableProgress) {
         this.client = client;
         this.calls = ((GrpcKv) client.kv()).calls();
+        this.batcher = new TxnBatcher(calls, Thread::startVirtualThread);
         this.writable = writable;
         this.gate = gate;
         this.memory = memory;
@@ -99,7 +102,8 @@ public final class KeyCalls {
             return read(KVGrpc.getTxnMethod(), request);
         }
         if (!Operations.any(operation, KeyCalls::returnsKeys)) {
-            return write(KVGrpc.getTxnMethod(), request, author);
+            requireWritable();
+            return gate.write(() -> batcher.write(request, author));
         }
 
         int limit =
@@ -146,11 +150,15 @@ public final class KeyCalls {
     }
 
     public <Q, R> R write(MethodDescriptor<Q, R> method, Q request, Author author) {
+        requireWritable();
+        return gate.write(
+                () -> calls.await(method, request, CallKind.WRITE, author, response -> response));
+    }
+
+    private void requireWritable() {
         if (!writable) {
             throw ApiErrors.of(StatusReason.FORBIDDEN, "the gateway is read-only");
         }
-        return gate.write(
-                () -> calls.await(method, request, CallKind.WRITE, author, response -> response));
     }
 
     /// Revokes a lease.

@@ -73,6 +73,11 @@ public final class KeyErrors {
         };
     }
 
+    /// @param failure a [StoreException] or an [ApiException]
+    public static ApiException statusOf(RuntimeException failure) {
+        return failure instanceof StoreException store ? status(store) : (ApiException) failure;
+    }
+
     /// The failure as REST clients and audit events get it.
     public static ApiException status(StoreException original) {
         StoreException failure = shown(original);

@@ -41,7 +41,7 @@ public final class LeaseIds {
     /// reset may have removed it.
     public void prepareGrant() {
         var fresh = ByteString.copyFromUtf8(Long.toString(random.nextLong(ORDERED)));
-        while (!load()) {
+        while (load() == UNKNOWN) {
             var create =
                     TxnRequest.newBuilder()
                             .addCompare(Operations.createdAt(layout.offset(), 0))
@@ -67,15 +67,17 @@ public final class LeaseIds {
     /// Without a stored offset no key has a lease, so any will do.
     private long offset() {
         long known = offset;
-        return known != UNKNOWN ? known : load() ? Math.max(0, offset) : 0;
+        return known != UNKNOWN ? known : Math.max(0, load());
     }
 
-    private boolean load() {
+    private long load() {
         Optional<KeyValue> found =
                 Operations.first(
                         store.range(RangeRequest.newBuilder().setKey(layout.offset()).build()));
-        offset = found.map(each -> Long.parseLong(each.getValue().toStringUtf8())).orElse(UNKNOWN);
-        return found.isPresent();
+        long loaded =
+                found.map(each -> Long.parseLong(each.getValue().toStringUtf8())).orElse(UNKNOWN);
+        offset = loaded;
+        return loaded;
     }
 
     /// Rotates the magnitude within 1 to the greatest `long`.

@@ -8,6 +8,7 @@ import io.leme.gateway.keys.store.KeyTranslation;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A change of a key as its namespace sees it, and its encodings, which all watchers share.
@@ -26,7 +27,11 @@ public final class KeyEvent {
         GRPC,
         GRPC_WITH_PREVIOUS,
         JSON,
-        JSON_WITH_PREVIOUS
+        JSON_WITH_PREVIOUS;
+
+        boolean hasPrevious() {
+            return this == GRPC_WITH_PREVIOUS || this == JSON_WITH_PREVIOUS;
+        }
     }
 
     /// @param stored of a key of an application
@@ -62,11 +67,21 @@ public final class KeyEvent {
     public Message encoded(Form form, Function<Event, Message> encoder) {
         Message known = encoded[form.ordinal()];
         if (known == null) {
-            boolean previous = form == Form.GRPC_WITH_PREVIOUS || form == Form.JSON_WITH_PREVIOUS;
-            known = encoder.apply(previous ? event : event.toBuilder().clearPrevKv().build());
+            known =
+                    encoder.apply(
+                            form.hasPrevious() ? event : event.toBuilder().clearPrevKv().build());
             encoded[form.ordinal()] = known;
         }
         return known;
+    }
+
+    /// The keys and values that have yet to be encoded for a form.
+    @SuppressWarnings("EnumOrdinal")
+    public Stream<KeyValue> unencoded(Form form) {
+        if (encoded[form.ordinal()] != null) {
+            return Stream.empty();
+        }
+        return form.hasPrevious() ? Stream.of(kv(), event.getPrevKv()) : Stream.of(kv());
     }
 
     ByteSequence key() {

@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,18 +116,22 @@ public final class KeyFeed implements AutoCloseable {
         return revision;
     }
 
+    /// Admits a read of past events from the store.
+    @FunctionalInterface
+    public interface ReadAdmission {
+        /// @param bytes the memory that the read needs
+        /// @return the first revision that may be read
+        long admit(long from, long bytes) throws InterruptedException;
+    }
+
     /// The next events of a watcher, from memory or from the store.
-    ///
-    /// @param beforeRead gets the first revision of a read of the store, and returns the first that
-    ///   may be read
-    public NextEvents take(KeyWatch watch, LongUnaryOperator beforeRead)
-            throws InterruptedException {
+    public NextEvents take(KeyWatch watch, ReadAdmission reads) throws InterruptedException {
         while (true) {
             Optional<NextEvents> batch = recent.take(watch);
             Optional<RecentEvents.Gap> gap =
                     batch.isPresent() ? Optional.empty() : recent.gap(watch);
             if (gap.isPresent()) {
-                long oldest = beforeRead.applyAsLong(gap.get().from());
+                long oldest = reads.admit(gap.get().from(), PastEvents.MEMORY_BYTES);
                 if (gap.get().from() < oldest) {
                     return new NextEvents.Compacted(oldest);
                 }

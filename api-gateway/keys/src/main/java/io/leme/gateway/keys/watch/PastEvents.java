@@ -13,7 +13,6 @@ import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyTranslation;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.clock.WaitLimit;
-import io.leme.machinery.memory.RequestMemory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Threads: that of the watcher reads, and the client calls the listener.
 final class PastEvents implements WatchListener {
     /// The buffer of the store's client, a response on its way, and the page.
-    private static final long MEMORY_BYTES = 6L << 20;
+    static final long MEMORY_BYTES = 6L << 20;
 
     /// The store ignores a request for progress while the watcher catches up.
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(10);
@@ -56,7 +55,7 @@ final class PastEvents implements WatchListener {
     /// Without reliable progress only an event shows that the gap has been passed, so all that the
     /// namespace has is watched.
     NextEvents read() throws InterruptedException {
-        RequestMemory.requireWorkspace(MEMORY_BYTES);
+
         boolean progress = store.hasReliableProgress();
         SpaceLayout layout = translation.layout();
         KeyRange keys =

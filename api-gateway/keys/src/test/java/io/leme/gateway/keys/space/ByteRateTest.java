@@ -11,14 +11,15 @@ class ByteRateTest {
     void theBucketFillsInTenMinutesAndNoFurther() {
         var now = new AtomicLong();
         var rate = new ByteRate(now::get);
-        assertThat(rate.tryTake(1000, 1000)).isTrue();
-        assertThat(rate.tryTake(1, 1000)).isFalse();
+        assertThat(rate.has(1000, 1000)).isTrue();
+        rate.take(1000);
+        assertThat(rate.has(1, 1000)).isFalse();
 
         now.addAndGet(Duration.ofMinutes(1).toNanos());
-        assertThat(rate.tryTake(101, 1000)).isFalse();
-        assertThat(rate.tryTake(100, 1000)).isTrue();
+        assertThat(rate.has(101, 1000)).isFalse();
+        assertThat(rate.has(100, 1000)).isTrue();
 
         now.addAndGet(Duration.ofDays(1).toNanos());
-        assertThat(rate.tryTake(1001, 1000)).isFalse();
+        assertThat(rate.has(1001, 1000)).isFalse();
     }
 }
