@@ -139,8 +139,16 @@ final class KeyQuota {
         if (reserve(most, limits.minus(MARGIN)).isPresent()) {
             return settled(most, () -> Optional.of(guard.run(operation, author))).orElseThrow();
         }
-        if (!grows(growth(operation, replaced(operation)))) {
+        KeyAmounts growth = growth(operation, replaced(operation));
+        if (!grows(growth)) {
             return guard.run(operation, author);
+        }
+        // Refusals take no turn, because each waits for the feed.
+        if (exceeded(feed.counted().usage(), growth, limits).isPresent()) {
+            boolean _ = feed.await(guard.revision(), FEED_WAIT);
+            if (exceeded(feed.counted().usage(), growth, limits).isPresent()) {
+                throw refusal(growth, limits);
+            }
         }
         turn.lockInterruptibly();
         try {

@@ -30,10 +30,14 @@ final class NamespaceGuard {
     /// Further calls wait, so that one namespace can't fill the queues of the store.
     private static final int MAX_CALLS = 512;
 
+    /// Fewer for ranges of many keys, which the store reads in the order of their arrival.
+    private static final int MAX_LISTS = 2;
+
     private final SpaceContext context;
     private final String name;
     private final String uid;
     private final Semaphore calls = new Semaphore(MAX_CALLS, true);
+    private final Semaphore lists = new Semaphore(MAX_LISTS, true);
     private volatile State state;
     private volatile boolean ended;
 
@@ -134,8 +138,12 @@ final class NamespaceGuard {
                             .formatted(name));
         }
         TxnRequest guard = fence.toBuilder().addCompare(known.unchanged()).build();
+        Semaphore turns =
+                !Operations.isWrite(operation) && Operations.any(operation, NamespaceGuard::isList)
+                        ? lists
+                        : calls;
         try {
-            calls.acquire();
+            turns.acquire();
         } catch (InterruptedException _) {
             throw KeyErrors.interrupted();
         }
@@ -143,7 +151,7 @@ final class NamespaceGuard {
         try {
             done = send(guard, operation, author);
         } finally {
-            calls.release();
+            turns.release();
         }
         if (done.isEmpty()) {
             refresh();
@@ -153,6 +161,14 @@ final class NamespaceGuard {
 
     private Optional<Done> send(TxnRequest guard, RequestOp operation, Author author) {
         KeyCalls store = context.store();
+        if (isList(operation)) {
+            // The store limits what a transaction may read.
+            RangeResponse read = store.range(operation.getRequestRange());
+            var response = ResponseOp.newBuilder().setResponseRange(read).build();
+            return holds(guard, author)
+                    ? Optional.of(new Done(response, read.getHeader().getRevision()))
+                    : Optional.empty();
+        }
         if (operation.hasRequestTxn() && !Operations.isWrite(operation)) {
             // A nested transaction would pass the log, so the guard follows the read instead.
             Done read = unguarded(operation, author);
@@ -177,6 +193,11 @@ final class NamespaceGuard {
         // ones follow their guard. If the namespace ends in between, they count as made before
         // that.
         return holds(guard, author) ? Optional.of(unguarded(operation, author)) : Optional.empty();
+    }
+
+    private static boolean isList(RequestOp operation) {
+        RangeRequest range = operation.getRequestRange();
+        return !range.getRangeEnd().isEmpty() && range.getLimit() != 1;
     }
 
     private boolean holds(TxnRequest guard, Author author) {
