@@ -68,37 +68,8 @@ public class KeyBenchmark extends Microbenchmark {
 
     @Setup
     public void open() throws IOException {
-        var schemas = new KindSchemas(ProtobufSchemas.load());
-        var format =
-                new StorageFormat(schemas, _ -> ValueTransformer.IDENTITY, StorageEncoding.JSON);
         var memory = MemoryBudget.ofHeap(System::nanoTime);
-        var caches =
-                closer.add(
-                        new CachedObjectStores(
-                                type ->
-                                        new KeyObjectStore(
-                                                new LatestValues(), type, format, System::nanoTime),
-                                CacheSettings.STANDARD,
-                                memory,
-                                System::nanoTime));
-        var dependencies =
-                new ResourceDependencies(
-                        schemas,
-                        new AdmissionChain(List.of()),
-                        InstantSource.system(),
-                        new Random(1));
-        ResourceCatalog catalog =
-                BuiltInKinds.catalog(
-                        dependencies,
-                        type ->
-                                type.kind().kind().equals("ResourceQuota")
-                                        ? caches.open(type)
-                                        : new KeyObjectStore(
-                                                new LatestValues(),
-                                                type,
-                                                format,
-                                                System::nanoTime));
-        new SystemObjectsBootstrap(catalog).run();
+        ResourceCatalog catalog = catalog(memory);
         var calls =
                 new KeyCalls(
                         closer.add(closer.add(new EchoStore()).client()),
@@ -138,6 +109,40 @@ public class KeyBenchmark extends Microbenchmark {
                         .putInt(put.length)
                         .put(put)
                         .array();
+    }
+
+    private ResourceCatalog catalog(MemoryBudget memory) {
+        var schemas = new KindSchemas(ProtobufSchemas.load());
+        var format =
+                new StorageFormat(schemas, _ -> ValueTransformer.IDENTITY, StorageEncoding.JSON);
+        var caches =
+                closer.add(
+                        new CachedObjectStores(
+                                type ->
+                                        new KeyObjectStore(
+                                                new LatestValues(), type, format, System::nanoTime),
+                                CacheSettings.STANDARD,
+                                memory,
+                                System::nanoTime));
+        var dependencies =
+                new ResourceDependencies(
+                        schemas,
+                        new AdmissionChain(List.of()),
+                        InstantSource.system(),
+                        new Random(1));
+        ResourceCatalog catalog =
+                BuiltInKinds.catalog(
+                        dependencies,
+                        type ->
+                                type.kind().kind().equals("ResourceQuota")
+                                        ? caches.open(type)
+                                        : new KeyObjectStore(
+                                                new LatestValues(),
+                                                type,
+                                                format,
+                                                System::nanoTime));
+        new SystemObjectsBootstrap(catalog).run();
+        return catalog;
     }
 
     @Benchmark

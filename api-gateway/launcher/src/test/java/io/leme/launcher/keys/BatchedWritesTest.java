@@ -1,6 +1,7 @@
 package io.leme.launcher.keys;
 
 import static io.leme.client.kv.ByteSequence.utf8;
+import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -73,7 +74,11 @@ class BatchedWritesTest {
 
     @Test
     void onEtcdEachWriteIsSentOnceByItself(@TempDir Path folder) throws Exception {
-        writeAll(connect(closer.add(EtcdProcess.start(folder)).endpoint()));
+        LemeClient client = connect(closer.add(EtcdProcess.start(folder)).endpoint());
+        // Attempts before etcd listens would be counted too.
+        assertEventually(() -> assertThat(client.kv().get(utf8("k")).kvs()).isEmpty());
+
+        writeAll(client);
 
         assertThat(calls.get("etcdserverpb.KV/Txn")).isEqualTo(WRITES);
     }

@@ -69,8 +69,7 @@ record KeyWiring(KeyApi api, Gateways gateways) {
                                                         quotas::recount)));
         quotas.countAlso(KeyLimits::isName, api.spaces()::usage);
         // Like `stores`, because it would otherwise be the only resource of a group that
-        // kube-apiserver
-        // does not have.
+        // kube-apiserver does not have.
         if (settings.storage().history().isOn() || settings.serving().browsers().console()) {
             catalog.addComputed(List.of(KeyApi.discovered()));
         }

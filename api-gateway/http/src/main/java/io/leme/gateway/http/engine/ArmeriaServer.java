@@ -71,6 +71,10 @@ public final class ArmeriaServer implements AutoCloseable {
 
     private static final int RESET_WINDOW_SECONDS = 10;
 
+    /// A refusal may be sent before its request's body has arrived. Armeria would reset the stream
+    /// at once, and Java's HTTP client would report that instead of the response.
+    private static final Duration LATE_BODY_WAIT = Duration.ofSeconds(1);
+
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration STOP_QUIET_PERIOD = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -214,6 +218,7 @@ public final class ArmeriaServer implements AutoCloseable {
                 .workerGroup(eventLoops, false)
                 .maxRequestLength(MAX_READ_BYTES)
                 .requestTimeout(Duration.ZERO)
+                .requestAutoAbortDelay(LATE_BODY_WAIT)
                 .idleTimeout(IDLE_TIMEOUT)
                 .http1MaxInitialLineLength(MAX_REQUEST_LINE)
                 .http1MaxHeaderSize(MAX_HEADER)

@@ -12,13 +12,17 @@ import io.leme.gateway.config.TlsPolicy;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
 import java.io.InputStream;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.SubmissionPublisher;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +62,29 @@ class ConnectionEndTest {
             released.complete(true);
             assertThat(slow.get().statusCode()).isEqualTo(200);
             closed.get();
+        }
+    }
+
+    @Test
+    void aResponseThatPrecedesTheBodyOfItsRequestIsNotReset() throws Exception {
+        try (TestPort port =
+                        TestPort.open(
+                                TestPort.tls(folder, Map.of()),
+                                ConnectionSettings.STANDARD,
+                                ServingSettings.STANDARD.shutdown(),
+                                _ -> Reply.text(401, "refused"));
+                var client = TestPort.client()) {
+            for (int i = 0; i < 10; i++) {
+                var body = new SubmissionPublisher<ByteBuffer>();
+                var put =
+                        HttpRequest.newBuilder(port.get("/").uri())
+                                .PUT(HttpRequest.BodyPublishers.fromPublisher(body))
+                                .build();
+                var response = client.sendAsync(put, ofString());
+                CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS).execute(body::close);
+
+                assertThat(response.get().body()).isEqualTo("refused");
+            }
         }
     }
 

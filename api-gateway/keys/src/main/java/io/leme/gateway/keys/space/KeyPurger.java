@@ -159,8 +159,7 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
         }
         while (page.getKvsCount() > 0) {
             // The records follow the keys, so their leases have no others by now. They are read
-            // again,
-            // because newer etcds leave the lease out of a key without its value.
+            // again, because newer etcds leave the lease out of a key without its value.
             for (KeyValue kv : page.getKvsList()) {
                 if (kv.getKey().startsWith(layout.leases())) {
                     Operations.first(

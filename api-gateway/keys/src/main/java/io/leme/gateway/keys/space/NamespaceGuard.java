@@ -189,9 +189,8 @@ final class NamespaceGuard {
             }
         }
         // A nested transaction may have fewer operations than etcd's clients rely on, so the
-        // largest
-        // ones follow their guard. If the namespace ends in between, they count as made before
-        // that.
+        // largest ones follow their guard. If the namespace ends in between, they count as made
+        // before that.
         return holds(guard, author) ? Optional.of(unguarded(operation, author)) : Optional.empty();
     }
 
