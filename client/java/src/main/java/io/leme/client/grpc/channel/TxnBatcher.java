@@ -37,6 +37,11 @@ public final class TxnBatcher {
     private static final int MAX_CALLS = 2;
 
     private static final int MAX_TXNS = 128;
+
+    /// A call takes so many writes, or half of a longer queue. The rest is ready when the next call
+    /// ends, so the store does not wait while the answered callers prepare new writes.
+    private static final int ENOUGH_TXNS = 64;
+
     private static final int MAX_TXN_BYTES = 4096;
 
     /// The members may have been upgraded by then.
@@ -108,7 +113,8 @@ public final class TxnBatcher {
         boolean surplus = callsInFlight > MAX_CALLS && writesInFlight >= FEW_WRITES;
         List<Waiting> batch = new ArrayList<>();
         long oldest = calls.context().now() - calls.requestTimeout().toNanos();
-        while (!surplus && batch.size() < MAX_TXNS && !queue.isEmpty()) {
+        int size = Math.clamp(queue.size() / 2, ENOUGH_TXNS, MAX_TXNS);
+        while (!surplus && batch.size() < size && !queue.isEmpty()) {
             Waiting next = queue.remove();
             if (next.sinceNanos() - oldest < 0) {
                 next.result()

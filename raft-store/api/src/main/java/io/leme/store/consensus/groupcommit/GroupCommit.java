@@ -145,7 +145,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         } finally {
             lock.unlock();
         }
-        sendDue();
+        ProposalGroup.send(this);
         return proposal;
     }
 
@@ -314,7 +314,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     }
 
     /// Submits entries as long as some are due.
-    private void sendDue() {
+    void sendDue() {
         InFlightEntry entry = nextEntry();
         while (entry != null) {
             submit(entry);

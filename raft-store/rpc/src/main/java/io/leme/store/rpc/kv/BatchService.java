@@ -1,5 +1,6 @@
 package io.leme.store.rpc.kv;
 
+import io.leme.store.consensus.groupcommit.ProposalGroup;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -72,7 +73,8 @@ public final class BatchService implements ServerCallHandler<TxnsRequest, TxnsRe
             return;
         }
         List<CompletableFuture<TxnOutcome>> outcomes =
-                txns.stream().map(each -> start(each, call, headers)).toList();
+                ProposalGroup.of(
+                        () -> txns.stream().map(each -> start(each, call, headers)).toList());
         var _ =
                 CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
                         .thenRun(() -> {
