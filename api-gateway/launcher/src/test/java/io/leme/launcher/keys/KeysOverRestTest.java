@@ -92,6 +92,8 @@ class KeysOverRestTest {
         assertThat(parse(refused.body()).path("reason").asText()).isEqualTo("PreconditionFailed");
         assertThat(refused.headers().firstValue("etag")).contains(tag);
         assertThat(code("DELETE", keys + "a", "If-Match", "\"1\"")).isEqualTo(412);
+        assertThat(code("GET", keys + "a", "If-Match", "\"1\"")).isEqualTo(412);
+        assertThat(code("GET", keys + "a", "If-Match", tag)).isEqualTo(200);
         assertThat(cluster.admin("GET", keys + "a", "").body()).isEqualTo("first");
         assertThat(cluster.get("/leases/" + namespace).path("items")).isEmpty();
         assertThat(code("PUT", keys + "a", "If-Match", tag)).isEqualTo(200);

@@ -216,6 +216,17 @@ class LaggingKeySpaceTest {
     }
 
     @Test
+    void eventsThatCanNeverFitTheMemoryMakeTheWatcherListAgain() {
+        try (Reservation request = memory.requests().open(() -> {});
+                OpenCall call =
+                        RequestMemory.with(
+                                request, () -> spaces.with("team", keys -> keys.open(caller())))) {
+            assertThatThrownBy(() -> call.reserve(memory.totalBytes()))
+                    .hasMessageEndingWith("list the keys again");
+        }
+    }
+
+    @Test
     void openCallsAreBoundedAndReleaseTheirMemory() {
         List<OpenCall> calls = new ArrayList<>();
 

@@ -13,6 +13,7 @@ import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.kv.KeyValue;
@@ -92,6 +93,11 @@ record RestKeys(RestTarget target, Request request) {
             exchange.addResponseField("leme-lease", Long.toHexString(kv.getLease()));
         }
         String tag = etag(kv.getModRevision());
+        for (String wanted : request.headers("if-match")) {
+            if (!wanted.equals("*") && revision(wanted) != kv.getModRevision()) {
+                throw failedCondition(key, Optional.of(kv.getModRevision()), caller);
+            }
+        }
         Reply reply =
                 request.header("if-none-match").contains(tag)
                         ? new Reply.Full(NOT_MODIFIED, List.of(), new byte[0])
@@ -290,8 +296,13 @@ record RestKeys(RestTarget target, Request request) {
         Optional<Long> current =
                 Operations.first(response.getResponses(0).getResponseRange())
                         .map(KeyValue::getModRevision);
+        throw failedCondition(key, current, caller);
+    }
+
+    private static ApiException failedCondition(
+            ByteString key, Optional<Long> current, KeyCaller caller) {
         current.ifPresent(revision -> caller.exchange().addResponseField("etag", etag(revision)));
-        throw ApiErrors.of(
+        return ApiErrors.of(
                 StatusReason.PRECONDITION_FAILED,
                 "the condition has failed: key %s %s"
                         .formatted(

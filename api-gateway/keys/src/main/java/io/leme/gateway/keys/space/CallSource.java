@@ -4,7 +4,7 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
-import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +104,7 @@ public final class CallSource implements Reply.Source {
     /// A call that was closed while it waited for the store ends like any other that was closed.
     private static RuntimeException shown(RuntimeException failure) {
         return failure instanceof StoreException store && store.code() == ErrorCode.CANCELLED
-                ? ApiErrors.serviceUnavailable("the request was cancelled")
+                ? KeyErrors.cancelled()
                 : failure;
     }
 }

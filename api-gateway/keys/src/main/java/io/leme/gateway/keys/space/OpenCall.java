@@ -290,6 +290,11 @@ public final class OpenCall implements AutoCloseable {
                 memory.get().requireWorkspace(bytes);
                 return;
             } catch (ApiException refused) {
+                if (refused.is(StatusReason.REQUEST_ENTITY_TOO_LARGE)) {
+                    // A watcher that resumed would meet the same events again.
+                    throw ApiErrors.expired(
+                            "the next events are too large for the gateway; list the keys again");
+                }
                 refused.throwUnless(StatusReason.TOO_MANY_REQUESTS);
                 if (holds && attempt == ATTEMPTS_TO_GROW) {
                     throw refused;

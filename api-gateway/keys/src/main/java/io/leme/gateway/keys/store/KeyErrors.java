@@ -46,10 +46,21 @@ public final class KeyErrors {
     /// Keeps the interrupt, by which the filters tell a missed deadline from other failures.
     public static ApiException interrupted() {
         Thread.currentThread().interrupt();
-        return ApiErrors.serviceUnavailable("the request was cancelled");
+        return cancelled();
+    }
+
+    /// Only a client that is still connected sees this, which it is when the gateway stops.
+    public static ApiException cancelled() {
+        return new ApiException(
+                ApiStatus.failure(
+                        StatusReason.SERVICE_UNAVAILABLE,
+                        "the gateway has ended the call, as it does when it stops; try again",
+                        StatusDetails.NONE.withRetryAfter(1)));
     }
 
     /// The failure as a tenant may see it. The client's own texts name the members of the store.
+    /// "No leader" stands for any failure before the store was reached, because etcd's clients know
+    /// by those words that nothing was written.
     public static StoreException shown(StoreException failure) {
         if (failure.text().startsWith("etcdserver: ")
                 || failure.text().startsWith("mvcc: ")
@@ -90,7 +101,7 @@ public final class KeyErrors {
                                     failure.code() == ErrorCode.RESOURCE_EXHAUSTED
                                             ? StatusReason.TOO_MANY_REQUESTS
                                             : StatusReason.SERVICE_UNAVAILABLE,
-                                    text,
+                                    failure == original ? text : "the store is not available",
                                     StatusDetails.NONE.withRetryAfter(1)));
             case UNKNOWN_OUTCOME, BROKEN ->
                     ApiErrors.timeout(text + "; a write may have been applied");

@@ -19,6 +19,7 @@ paths:
       summary: Reads the value of a key, or watches it.
       parameters:
         - $ref: '#/components/parameters/revision'
+        - $ref: '#/components/parameters/ifMatch'
         - $ref: '#/components/parameters/ifNoneMatch'
         - $ref: '#/components/parameters/watch'
         - $ref: '#/components/parameters/from'
