@@ -38,9 +38,9 @@ public final class TxnBatcher {
 
     private static final int MAX_TXNS = 128;
 
-    /// A call takes so many writes, or half of a longer queue. The rest is ready when the next call
-    /// ends, so the store does not wait while the answered callers prepare new writes.
-    private static final int ENOUGH_TXNS = 64;
+    /// So many writes are worth a second call, so that the store works on one while the callers of
+    /// the other prepare new writes.
+    private static final int ENOUGH_TXNS = 96;
 
     private static final int MAX_TXN_BYTES = 4096;
 
@@ -80,15 +80,19 @@ public final class TxnBatcher {
                         .build();
         var waiting = new Waiting(batched, now, new CompletableFuture<>());
         if (enqueueIfBusy(waiting)) {
+            sendLater(takeIfEnough());
             return Await.answer(waiting.result()).orElseGet(() -> alone(txn, author));
         }
         try {
             return alone(txn, author);
         } finally {
-            List<Waiting> next = takeOrLeave(1);
-            if (!next.isEmpty()) {
-                senders.execute(() -> sendAll(next));
-            }
+            sendLater(takeOrLeave(1));
+        }
+    }
+
+    private void sendLater(List<Waiting> batch) {
+        if (!batch.isEmpty()) {
+            senders.execute(() -> sendAll(batch));
         }
     }
 
@@ -98,7 +102,7 @@ public final class TxnBatcher {
     }
 
     private synchronized boolean enqueueIfBusy(Waiting waiting) {
-        if (queue.isEmpty() && (writesInFlight < FEW_WRITES || callsInFlight < MAX_CALLS)) {
+        if (queue.isEmpty() && writesInFlight < FEW_WRITES) {
             callsInFlight++;
             writesInFlight++;
             return false;
@@ -106,15 +110,25 @@ public final class TxnBatcher {
         return queue.add(waiting);
     }
 
+    /// The batch of a further call; empty unless one is due.
+    private synchronized List<Waiting> takeIfEnough() {
+        if (callsInFlight >= MAX_CALLS || queue.size() < ENOUGH_TXNS) {
+            return List.of();
+        }
+        callsInFlight++;
+        return takeOrLeave(0);
+    }
+
     /// The next batch of a call that has ended; empty if that gives up its place. A write whose
     /// caller has left is dropped, and one that has waited for a whole request timeout fails.
     private synchronized List<Waiting> takeOrLeave(int endedWrites) {
         writesInFlight -= endedWrites;
-        boolean surplus = callsInFlight > MAX_CALLS && writesInFlight >= FEW_WRITES;
+        boolean surplus =
+                writesInFlight >= FEW_WRITES
+                        && (callsInFlight > MAX_CALLS || queue.size() < ENOUGH_TXNS);
         List<Waiting> batch = new ArrayList<>();
         long oldest = calls.context().now() - calls.requestTimeout().toNanos();
-        int size = Math.clamp(queue.size() / 2, ENOUGH_TXNS, MAX_TXNS);
-        while (!surplus && batch.size() < size && !queue.isEmpty()) {
+        while (!surplus && batch.size() < MAX_TXNS && !queue.isEmpty()) {
             Waiting next = queue.remove();
             if (next.sinceNanos() - oldest < 0) {
                 next.result()

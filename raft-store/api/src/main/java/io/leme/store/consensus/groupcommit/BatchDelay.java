@@ -160,6 +160,12 @@ public final class BatchDelay {
         rotates = true;
     }
 
+    /// Ends the delay, and has none after the batch in flight or the next one.
+    void skip() {
+        maxDelayNanos = 0;
+        skipsLeft = Math.max(skipsLeft, 2);
+    }
+
     /// Keeps the next delay even if the latest ones looked useless, as they do once callers have
     /// fallen into groups. It needs no lock.
     void insist() {

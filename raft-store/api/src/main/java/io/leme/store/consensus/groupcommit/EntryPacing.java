@@ -159,6 +159,12 @@ public final class EntryPacing {
         besideLargeUntilNanos = ticker.nanos() + AFTER_LARGE_WRITE.toNanos();
     }
 
+    /// Called when a client has sent a batch of its own. Its callers wait in that client for the
+    /// answer, so a delay until they come again would only leave all processors idle.
+    void clientBatched() {
+        delay.skip();
+    }
+
     /// Called when a batch leaves.
     public void left(long batchBytes) {
         batches++;

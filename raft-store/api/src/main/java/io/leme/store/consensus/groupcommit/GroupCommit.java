@@ -313,6 +313,17 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         pending.forEach(proposal -> fail(proposal, StoreError.STOPPED));
     }
 
+    /// Called at the end of a [ProposalGroup].
+    void sendGroup() {
+        lock.lock();
+        try {
+            inFlight.clientBatched();
+        } finally {
+            lock.unlock();
+        }
+        sendDue();
+    }
+
     /// Submits entries as long as some are due.
     void sendDue() {
         InFlightEntry entry = nextEntry();

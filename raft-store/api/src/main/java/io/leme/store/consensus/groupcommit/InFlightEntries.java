@@ -116,6 +116,11 @@ final class InFlightEntries {
         entries.clear();
     }
 
+    /// As [EntryPacing#clientBatched].
+    void clientBatched() {
+        pacing.clientBatched();
+    }
+
     /// As [EntryPacing#noteLargeWrite].
     void noteLargeWrite() {
         pacing.noteLargeWrite();

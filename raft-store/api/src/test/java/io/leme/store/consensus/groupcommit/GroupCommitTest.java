@@ -211,6 +211,17 @@ class GroupCommitTest {
     }
 
     @Test
+    void aGroupDoesNotWaitForThoseWhoWereJustAnswered() {
+        GroupCommit patient = proposals(3);
+        var _ = patient.propose(put("a"));
+        var _ = ProposalGroup.of(() -> patient.propose(put("b")));
+        ticker.advance(Duration.ofMillis(1));
+        log.end(new Outcome.Committed());
+
+        assertThat(log.entry(1).commands()).containsExactly(put("b"));
+    }
+
+    @Test
     void fewCommandsDoNotWaitForLong() {
         GroupCommit patient = proposals(3);
         var _ = patient.propose(put("a"));
