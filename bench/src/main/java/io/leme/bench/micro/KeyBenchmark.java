@@ -34,12 +34,14 @@ import io.leme.machinery.workqueue.WorkGate;
 import io.leme.wire.rpc.PutRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,6 +56,7 @@ import org.openjdk.jmh.annotations.TearDown;
 public class KeyBenchmark extends Microbenchmark {
     private static final int WATCHERS = 100;
     private static final int BURST = 64;
+    private static final Set<String> WATCHED_KINDS = Set.of("Namespace", "ResourceQuota");
 
     @Param({"256", "3000"})
     private int valueBytes = 256;
@@ -67,7 +70,7 @@ public class KeyBenchmark extends Microbenchmark {
     private boolean watched;
 
     @Setup
-    public void open() throws IOException {
+    public void open() throws IOException, InterruptedException {
         var memory = MemoryBudget.ofHeap(System::nanoTime);
         ResourceCatalog catalog = catalog(memory);
         var calls =
@@ -111,7 +114,7 @@ public class KeyBenchmark extends Microbenchmark {
                         .array();
     }
 
-    private ResourceCatalog catalog(MemoryBudget memory) {
+    private ResourceCatalog catalog(MemoryBudget memory) throws InterruptedException {
         var schemas = new KindSchemas(ProtobufSchemas.load());
         var format =
                 new StorageFormat(schemas, _ -> ValueTransformer.IDENTITY, StorageEncoding.JSON);
@@ -134,13 +137,15 @@ public class KeyBenchmark extends Microbenchmark {
                 BuiltInKinds.catalog(
                         dependencies,
                         type ->
-                                type.kind().kind().equals("ResourceQuota")
+                                WATCHED_KINDS.contains(type.kind().kind())
                                         ? caches.open(type)
                                         : new KeyObjectStore(
                                                 new LatestValues(),
                                                 type,
                                                 format,
                                                 System::nanoTime));
+        // LatestValues lists only before the first write.
+        caches.awaitDelivered(1, Duration.ofSeconds(10));
         new SystemObjectsBootstrap(catalog).run();
         return catalog;
     }
