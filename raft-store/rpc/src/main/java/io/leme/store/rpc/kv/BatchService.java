@@ -1,6 +1,5 @@
 package io.leme.store.rpc.kv;
 
-import io.leme.store.consensus.groupcommit.ProposalGroup;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -9,6 +8,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.leme.store.consensus.groupcommit.ProposalGroup;
 import io.leme.store.rpc.call.AuthorInterceptor;
 import io.leme.wire.batch.BatchGrpc;
 import io.leme.wire.batch.BatchedTxn;
