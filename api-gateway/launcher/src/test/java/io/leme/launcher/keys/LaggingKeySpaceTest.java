@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.StoreException;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
 import io.leme.gateway.authn.Credentials;
@@ -118,6 +120,21 @@ class LaggingKeySpaceTest {
                                 .kvs())
                 .map(kv -> kv.key().toUtf8().replace("/kv" + prefix, ""))
                 .containsExactly("/first-uid/k/a", "/third-uid/k/a");
+    }
+
+    @Test
+    void aRequestAboveTheLimitOfTheStoreIsNotTakenForALargeResponse() {
+        ByteString large = ByteString.copyFrom(new byte[2_200_000]);
+        var put = Operations.put(KEY, large, 0).toBuilder();
+        put.getRequestPutBuilder().setPrevKv(true);
+
+        for (var operation : List.of(put.build(), Operations.get(large))) {
+            assertThatThrownBy(() -> run(operation))
+                    .isInstanceOfSatisfying(
+                            StoreException.class,
+                            failure ->
+                                    assertThat(failure.family()).isEqualTo(ErrorFamily.REJECTED));
+        }
     }
 
     @Test

@@ -114,7 +114,7 @@ public final class KeyCalls {
         try {
             return write(ResponseLimit.of(KVGrpc.getTxnMethod(), limit), request, author);
         } catch (StoreException failure) {
-            if (ResponseLimit.exceededBy(failure).isPresent()) {
+            if (ResponseLimit.exceededBy(failure, limit).isPresent()) {
                 throw new StoreException(
                         ErrorFamily.UNKNOWN_OUTCOME,
                         ErrorCode.UNKNOWN,
@@ -127,14 +127,14 @@ public final class KeyCalls {
     /// Sends a request that changes nothing. If the response is large, it reserves that much memory
     /// and sends the request again.
     public <Q, R> R read(MethodDescriptor<Q, R> method, Q request) {
-        long limit = SMALL_BYTES;
+        int limit = SMALL_BYTES;
         while (true) {
             try {
-                return read(method, request, (int) Math.min(limit, Integer.MAX_VALUE));
+                return read(method, request, limit);
             } catch (StoreException failure) {
-                long bytes = ResponseLimit.exceededBy(failure).orElseThrow(() -> failure);
-                limit = bytes + bytes / 8;
-                RequestMemory.requireWorkspace(COPIES * limit);
+                long bytes = ResponseLimit.exceededBy(failure, limit).orElseThrow(() -> failure);
+                limit = Math.clamp(bytes + bytes / 8, 0, Integer.MAX_VALUE);
+                RequestMemory.requireWorkspace((long) COPIES * limit);
             }
         }
     }

@@ -49,7 +49,8 @@ record UsageScan(KeyCalls store, SpaceLayout layout, long revision, LongConsumer
                         request.build(),
                         request.getLimit() == 1 ? Integer.MAX_VALUE : PAGE_BYTES);
             } catch (StoreException failure) {
-                long bytes = ResponseLimit.exceededBy(failure).orElseThrow(() -> failure);
+                long bytes =
+                        ResponseLimit.exceededBy(failure, PAGE_BYTES).orElseThrow(() -> failure);
                 request.setLimit(Math.max(1, request.getLimit() * PAGE_BYTES / bytes / 2));
             }
         }

@@ -138,7 +138,10 @@ class ForeignEtcdctlTest {
         String url = team.gatewayUrl();
 
         assertThat(run(login, "member list")).hasLineCount(1).contains(", started, ", url);
-        assertThat(run(login, "endpoint health --cluster")).startsWith(url + " is healthy");
+        // With --cluster, etcdctl 3.4 asks for the members without its password, which etcd
+        // refuses.
+        String health = login == Login.TOKEN ? "endpoint health" : "endpoint health --cluster";
+        assertThat(run(login, health)).startsWith(url + " is healthy");
         assertThat(run(login, "endpoint status")).startsWith(url).contains(", true, false, ");
     }
 

@@ -16,7 +16,7 @@ public record ResponseLimit<T>(MethodDescriptor.Marshaller<T> unlimited, int max
     /// The words of gRPC's own check, which a store in the same process does not pass.
     private static final String TEXT = "gRPC message exceeds maximum size ";
 
-    private static final Pattern SIZE = Pattern.compile(TEXT + "\\d+: (\\d+)");
+    private static final Pattern SIZE = Pattern.compile(TEXT + "(\\d+): (\\d+)");
 
     public static <Q, R> MethodDescriptor<Q, R> of(MethodDescriptor<Q, R> method, int maxBytes) {
         return method.toBuilder(
@@ -25,10 +25,13 @@ public record ResponseLimit<T>(MethodDescriptor.Marshaller<T> unlimited, int max
                 .build();
     }
 
-    /// The size of the response, if the call has failed for its limit.
-    public static OptionalLong exceededBy(StoreException failure) {
+    /// The size of the response, if the call has failed for this limit. The store refuses a large
+    /// request in the same words, but with a limit of its own.
+    public static OptionalLong exceededBy(StoreException failure, int maxBytes) {
         Matcher size = SIZE.matcher(failure.text());
-        return size.find() ? OptionalLong.of(Long.parseLong(size.group(1))) : OptionalLong.empty();
+        return size.find() && Long.parseLong(size.group(1)) == maxBytes
+                ? OptionalLong.of(Long.parseLong(size.group(2)))
+                : OptionalLong.empty();
     }
 
     @Override
