@@ -35,6 +35,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is sick ({{ $labels.part }}): its log says why"
+      - alert: LemeStoreDiverged
+        expr: leme_store_sick{job="leme-store",part="lineage"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has data that its leader lacks, and serves nothing: its log names the ways out"
       - alert: LemeStoreRepaired
         expr: increase(leme_store_repairs_total{job="leme-store"}[1h]) > 0
         labels: {severity: warning}

@@ -33,7 +33,8 @@ public interface Health {
         READS("a read of the state", "hangs or fails"),
         RAFT("a thread of Raft", "hangs"),
         SPACE("the disk", "is full"),
-        NETWORK("the connection to the other members", "works in one direction only");
+        NETWORK("the connection to the other members", "works in one direction only"),
+        LINEAGE("the history of its data", "differs from the leader's");
 
         private final String subject;
         private final String fault;
@@ -80,11 +81,20 @@ public interface Health {
         public static final Verdict ALONE =
                 new Verdict(Optional.empty(), Optional.empty(), false, Set.of(), false);
 
+        /// Of a member that has diverged from its leader. It stands aside whatever the others do.
+        public static final Verdict DIVERGED =
+                new Verdict(Optional.of(Part.LINEAGE), Optional.empty(), true, Set.of(), true);
+
         public Verdict {
             if (sick.isEmpty() && (aside || !successors.isEmpty())) {
                 throw new IllegalArgumentException("only a sick member makes way for others");
             }
             successors = Set.copyOf(successors);
+        }
+
+        /// A member with another past than a leader's stands, because that leader may be deposed.
+        public boolean mayStand() {
+            return !aside || isSick(Part.LINEAGE);
         }
 
         public boolean isSick(Part part) {

@@ -14,9 +14,8 @@ public interface ReplicatedState {
     /// The last entry whose effects survive a crash without the log.
     LogPosition durable();
 
-    /// Identifies the state before the first entry; 0 for an empty one. Equal logs lead to equal
-    /// states only from the same origin.
-    long origin();
+    /// The past of the state, up to [#applied]. Can be called at any time, and is cheap.
+    Lineage lineage();
 
     /// Applies an entry. An entry at or before [#applied] is skipped.
     ///

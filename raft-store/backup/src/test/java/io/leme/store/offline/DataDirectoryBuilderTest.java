@@ -58,7 +58,7 @@ class DataDirectoryBuilderTest {
         new DataDirectoryBuilder(start.settings(), RocksBackend::open, _ -> {})
                 .build(source, new StateRestore(revisionBump, false));
         try (var restored = new StateUnderTest(member.resolve("state"), RocksBackend::open)) {
-            return restored.applier().origin();
+            return restored.applier().lineage().origin();
         }
     }
 }

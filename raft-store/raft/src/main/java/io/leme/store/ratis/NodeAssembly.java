@@ -48,6 +48,7 @@ import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.ratis.peer.RatisPeerCalls;
 import io.leme.store.ratis.read.AppliedIndex;
 import io.leme.store.ratis.read.RatisReadIndex;
+import io.leme.store.ratis.replication.LineageGuard;
 import io.leme.store.telemetry.ProcessorLoad;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -133,7 +134,8 @@ final class NodeAssembly {
         clock = new RaftClock(electionTicker, tickLength(), this::afterReading);
         timeout = new ElectionTimeout(ticker, electionTimeout);
 
-        channels = new PeerChannels(settings, threads.calling(), traffic, state::origin);
+        channels = new PeerChannels(settings, threads.calling(), traffic, state::lineage);
+        var lineage = new LineageGuard(state::lineage);
         service = new PeerService(settings.cluster(), channels.demand());
         peerCalls = new RatisPeerCalls(service, channels);
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
@@ -156,7 +158,7 @@ final class NodeAssembly {
                                 settings, retention, LogInspection.entryBound(settings.segments())),
                         bridge,
                         observer,
-                        new RatisServer.Transport(service, threads.serving(), channels),
+                        new RatisServer.Transport(service, threads.serving(), channels, lineage),
                         supervisor);
         bridge.connect(server.division(), checkpoints);
         voter = new RatisVoter(history, server.division());
@@ -181,6 +183,7 @@ final class NodeAssembly {
         quorum = new QuorumWatchdog(server.division(), observer, clock, timeout);
         scheduling = new SchedulingDelay(tickLength(), ticker.nanos());
         health = newHealthMonitor(electionTimeout, electionTicker);
+        health.watchLineage(() -> lineage.hasDiverged(server.division().getInfo().isLeader()));
         sickLeader = new SickLeader(leadership, health::verdict, quorum, clock, timeout);
     }
 
@@ -291,7 +294,7 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.installElectionTimers(clock, timeout, voter, () -> !health.verdict().aside());
+        server.installElectionTimers(clock, timeout, voter, () -> health.verdict().mayStand());
         server.start(observer, marker, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);

@@ -18,6 +18,7 @@ import io.leme.store.ratis.peer.PeerPort;
 import io.leme.store.ratis.peer.PeerRpc;
 import io.leme.store.ratis.peer.PeerService;
 import io.leme.store.ratis.replication.FollowerCommit;
+import io.leme.store.ratis.replication.LineageGuard;
 import io.leme.store.ratis.replication.StickySignal;
 import io.leme.store.ratis.transport.PeerEventLoop;
 import java.io.IOException;
@@ -69,7 +70,11 @@ final class RatisServer implements AutoCloseable {
     }
 
     /// The two sides of the calls between members.
-    record Transport(PeerService service, PeerEventLoop serving, PeerChannels channels) {}
+    record Transport(
+            PeerService service,
+            PeerEventLoop serving,
+            PeerChannels channels,
+            LineageGuard lineage) {}
 
     static RatisServer build(
             RatisSettings settings,
@@ -110,7 +115,12 @@ final class RatisServer implements AutoCloseable {
                         .build();
         RaftServer.Division division = server.getDivision(group.getGroupId());
         var built = new RatisServer(server, division, supervisor, port);
-        port.connect(division, former, bridge::origin, built.learnerTimeout::leaderHeard);
+        port.connect(
+                division,
+                former,
+                bridge::origin,
+                transport.lineage,
+                built.learnerTimeout::leaderHeard);
         return built;
     }
 

@@ -277,7 +277,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
         boolean hasData =
                 state.applied().index() >= 0
                         || Objects.requireNonNull(division).getRaftLog().getTermIndex(0) != null;
-        return hasData ? OptionalLong.of(state.origin()) : OptionalLong.empty();
+        return hasData ? OptionalLong.of(state.lineage().origin()) : OptionalLong.empty();
     }
 
     long replacedIndex() {

@@ -27,6 +27,7 @@ import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.telemetry.CallTraffic;
+import io.leme.store.rpc.watch.LineageInterceptor;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.KeyValueOperations;
 import io.leme.store.service.LeaseOperations;
@@ -86,6 +87,7 @@ public final class ClientPort implements AutoCloseable {
             MaintenanceServices maintenanceServices,
             HealthChecks health,
             WatchHub watches,
+            LineageInterceptor lineage,
             UsersAndRoles accounts,
             CallerAuthenticator callers,
             Extension extension) {}

@@ -190,9 +190,11 @@ final class GrpcServices {
                         environment.random(),
                         environment.timers());
         MaintenanceServices maintenanceServices = services.maintenanceServices();
-        return List.of(
+        var watches =
                 new WatchService(
-                        services.watches(), services.callers(), headers, streams, timer, meter),
+                        services.watches(), services.callers(), headers, streams, timer, meter);
+        return List.of(
+                () -> ServerInterceptors.intercept(watches, services.lineage()),
                 new LeaseService(
                         services.leases(),
                         maintenanceServices.quota(),

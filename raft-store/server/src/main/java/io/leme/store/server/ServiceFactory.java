@@ -7,10 +7,12 @@ import io.leme.store.auth.SimpleTokenProvider;
 import io.leme.store.auth.TokenProvider;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
+import io.leme.store.command.FollowState;
 import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.AuthoredProposer;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.follow.Follower;
@@ -23,6 +25,7 @@ import io.leme.store.ratis.RatisNode;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.call.CallerProposer;
 import io.leme.store.rpc.top.CallOrigin;
+import io.leme.store.rpc.watch.LineageInterceptor;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.KeyValueOperations;
@@ -129,6 +132,7 @@ public final class ServiceFactory {
                         new HealthChecks.MemberState(
                                 state::alarms, members::isLearner, node.health()::verdict)),
                 hub,
+                new LineageInterceptor(this::ownLineage),
                 new UsersAndRoles(state::auth, asCaller::bound, node.readIndex(), secrets(signed)),
                 callers,
                 new FollowerExtension(
@@ -137,6 +141,13 @@ public final class ServiceFactory {
                         node.readIndex(),
                         callers,
                         settings.member().security().writerIdentity()));
+    }
+
+    /// A follower has the revisions of its source, so clients may come to it with another lineage.
+    private Optional<Lineage> ownLineage() {
+        return Optional.of(state.lineage())
+                .filter(it -> it.last().index() >= 0)
+                .filter(_ -> state.follow().state().phase() == FollowState.Phase.NONE);
     }
 
     /// Sets the upgrade, which is created later because it needs the services.

@@ -4,6 +4,7 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.ratis.append.RatisLog;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Member;
@@ -98,7 +99,8 @@ class PeerTlsTest {
                                 tls)
                         .settings();
         try (var loop = new PeerEventLoop(Duration.ZERO);
-                var channels = new PeerChannels(stranger, loop, new PeerTraffic(), () -> 0)) {
+                var channels =
+                        new PeerChannels(stranger, loop, new PeerTraffic(), () -> Lineage.NONE)) {
             channels.setAddress(
                     new Member(
                             1,

@@ -10,6 +10,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.leme.fixtures.FreePorts;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.ratis.append.RatisLog;
 import io.leme.store.ratis.checkpoint.RepairSource;
 import io.leme.store.ratis.peer.PeerChannels;
@@ -174,7 +175,7 @@ class OddVotersClusterTest {
                                 RatisSettingsFactory.of(settings, directory),
                                 loop,
                                 new PeerTraffic(),
-                                () -> 0)) {
+                                () -> Lineage.NONE)) {
             for (byte kind : new byte[] {RatisLog.FORWARD, RepairSource.KIND}) {
                 var call = channels.call(id(leader), kind, new byte[0], Duration.ofMinutes(1));
                 assertThatThrownBy(call::join).hasCauseInstanceOf(PeerUnreachableException.class);

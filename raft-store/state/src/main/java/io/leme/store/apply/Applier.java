@@ -8,6 +8,7 @@ import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowState;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.mvcc.HistoryHold;
@@ -165,11 +166,11 @@ public final class Applier
         observer.applying();
         FollowState before = admission.follow().state();
         sweeper.requireHealthy();
+        Batch batch = backend.newBatch();
+        boolean extended = LineageRow.extend(batch, lineage(), entry, bytes, revision());
         int entryBytes = bytes.remaining();
         List<Envelope> envelopes = EntryExecutor.decode(entry, bytes);
-
         readAhead.load(envelopes, withPrevious, backend::snapshot);
-        Batch batch = backend.newBatch();
         var rows = new IndexedBatch(StateFormat.known(backend, format()), batch);
         var executor = new EntryExecutor(entry, admission, rows, latest, counter, timed(envelopes));
         executor.readPreviousValuesOf(withPrevious);
@@ -187,7 +188,7 @@ public final class Applier
             writeInParts(after, batch, deletion);
             executor.largeDeletionEnded(deletion.result(position.revision()));
         }
-        if (executor.changesCluster()) {
+        if (extended || executor.changesCluster()) {
             cluster = ClusterRows.of(backend);
         }
 
@@ -233,7 +234,10 @@ public final class Applier
     @Override
     public void advance(LogPosition entry) {
         if (entry.index() > position.appliedIndex()) {
-            write(position.at(entry.index(), entry.term()), backend.newBatch());
+            Batch batch = backend.newBatch();
+            var _ = LineageRow.extend(batch, lineage(), entry, ByteBuffer.allocate(0), revision());
+            write(position.at(entry.index(), entry.term()), batch);
+            cluster = ClusterRows.of(backend);
         }
     }
 
@@ -277,8 +281,8 @@ public final class Applier
     }
 
     @Override
-    public long origin() {
-        return cluster.origin();
+    public Lineage lineage() {
+        return cluster.lineage().at(applied());
     }
 
     @Override

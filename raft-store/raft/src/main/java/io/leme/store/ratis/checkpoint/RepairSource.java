@@ -1,5 +1,6 @@
 package io.leme.store.ratis.checkpoint;
 
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreErrorException;
@@ -59,7 +60,7 @@ public final class RepairSource implements AutoCloseable {
         this.others = others;
         loop = new PeerEventLoop(Duration.ofMillis(settings.timing().electionMillis()));
         // The origin is compared only for Raft's own calls.
-        channels = new PeerChannels(settings, loop, new PeerTraffic(), () -> 0);
+        channels = new PeerChannels(settings, loop, new PeerTraffic(), () -> Lineage.NONE);
         checkpoints = new CheckpointFetch(channels, settings.incoming(), loop.ticker());
         for (Runnable check : List.<Runnable>of(channels::check, checkpoints::check)) {
             var _ = loop.timer().scheduleWithFixedDelay(check, 0, 100, TimeUnit.MILLISECONDS);

@@ -144,6 +144,7 @@ final class HealthJudge {
                             peers);
             case APPLY, RAFT -> hangs(part, own);
             case READS -> hangs(part, own) || own.readFailed();
+            case LINEAGE -> false;
             case SPACE -> own.space() == DiskSpace.FULL;
             case NETWORK ->
                     cutOffRounds

@@ -41,6 +41,7 @@ public final class HealthMonitor implements Health {
     private final List<Consumer<Verdict>> listeners = new CopyOnWriteArrayList<>();
     private volatile LongSupplier readFailures = () -> 0;
     private volatile Supplier<DiskSpace> space = () -> DiskSpace.ENOUGH;
+    private volatile BooleanSupplier diverged = () -> false;
     private volatile Verdict verdict = Verdict.ALONE;
     private long readFailuresBefore;
     private long checkedNanos;
@@ -71,6 +72,12 @@ public final class HealthMonitor implements Health {
     /// Adds the sensors of [Stalls].
     public void watch(Map<Part, BooleanSupplier> sensors) {
         stalls.putAll(sensors);
+    }
+
+    /// Adds the finding of a [io.leme.store.ratis.replication.LineageGuard], which outranks all
+    /// symptoms.
+    public void watchLineage(BooleanSupplier hasDiverged) {
+        diverged = hasDiverged;
     }
 
     @Override
@@ -109,7 +116,7 @@ public final class HealthMonitor implements Health {
         Vitals own = measure();
         HealthJudge.Judgment judgment = judge.judge(own, exchange.view(round));
         Verdict before = verdict;
-        verdict = judgment.verdict();
+        verdict = diverged.getAsBoolean() ? Verdict.DIVERGED : judgment.verdict();
         exchange.send(judgment.report());
         if (judgment.needsSync() && !own.stalled().contains(Part.LOG)) {
             syncs.probeIfIdle();

@@ -1,6 +1,7 @@
 package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.PeerEndpoint;
@@ -30,7 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Calls the other members, each at its latest address and on one connection.
@@ -45,7 +46,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     private final PeerEventLoop loop;
     private final Optional<PeerTlsHandlers> tls;
     private final PeerTraffic traffic;
-    private final LongSupplier origin;
+    private final Supplier<Lineage> lineage;
     private final Map<Long, Member> addresses = new ConcurrentHashMap<>();
     private final Map<Long, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Long, CallStream> shared = new ConcurrentHashMap<>();
@@ -57,13 +58,16 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     private volatile boolean closed;
 
     /// @param traffic counts the calls
-    /// @param origin of this member's state, which each call names
+    /// @param lineage of this member's state, which each call names
     public PeerChannels(
-            RatisSettings settings, PeerEventLoop loop, PeerTraffic traffic, LongSupplier origin)
+            RatisSettings settings,
+            PeerEventLoop loop,
+            PeerTraffic traffic,
+            Supplier<Lineage> lineage)
             throws IOException {
         this.loop = loop;
         this.traffic = traffic;
-        this.origin = origin;
+        this.lineage = lineage;
         cluster = settings.cluster();
         self = settings.self();
         tls = PeerTlsHandlers.of(settings.tls(), loop.ticker());
@@ -123,7 +127,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                     new StreamException(
                             GrpcCode.UNAVAILABLE, "no member " + Long.toHexString(member)));
         }
-        Optional<String> named = Optional.of(Long.toHexString(origin.getAsLong()));
+        Optional<Lineage> named = Optional.of(lineage.get());
         PeerStream stream =
                 links.computeIfAbsent(member, this::newLink).open(method, named, listener);
         stream.countFor(traffic.of(member));

@@ -7,6 +7,7 @@ import io.leme.store.ratis.replication.AppendSerializer;
 import io.leme.store.ratis.replication.AppendService;
 import io.leme.store.ratis.replication.CorrectedAppends;
 import io.leme.store.ratis.replication.FollowerCommit;
+import io.leme.store.ratis.replication.LineageGuard;
 import io.leme.store.ratis.replication.RaftCallFilter;
 import io.leme.store.ratis.transport.PeerEventLoop;
 import io.leme.store.ratis.transport.PeerSockets;
@@ -60,6 +61,7 @@ public final class PeerPort implements AutoCloseable {
             RaftServer.Division division,
             Set<Long> former,
             Supplier<OptionalLong> origin,
+            LineageGuard lineage,
             Runnable leaderHeard) {
         commits.connect(division);
         var filter =
@@ -68,6 +70,7 @@ public final class PeerPort implements AutoCloseable {
                         settings.cluster(),
                         former,
                         origin,
+                        lineage,
                         () -> division.getInfo().getCurrentTerm(),
                         channels.traffic()::ofKnown,
                         loop.ticker());
@@ -92,7 +95,10 @@ public final class PeerPort implements AutoCloseable {
                         case RatisMessages.REQUEST_VOTE -> raft.requestVote(stream);
                         case RatisMessages.START_ELECTION -> raft.startElection(stream);
                         case RatisMessages.INSTALL_SNAPSHOT -> raft.installSnapshot(stream);
-                        default -> service.accept(method, member.orElse(0L), stream);
+                        default -> {
+                            lineage.admit(stream);
+                            yield service.accept(method, member.orElse(0L), stream);
+                        }
                     };
                 };
     }

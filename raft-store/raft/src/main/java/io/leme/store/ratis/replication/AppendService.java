@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -55,6 +56,7 @@ public final class AppendService {
     private final class Call implements StreamListener {
         private final PeerStream stream;
         private long term = NO_MESSAGE;
+        private Consumer<AppendEntriesRequestProto> check = _ -> {};
 
         /// Completes when all messages so far are answered.
         private volatile CompletableFuture<Void> answered = CompletableFuture.completedFuture(null);
@@ -69,11 +71,9 @@ public final class AppendService {
                     RatisMessages.parse(AppendEntriesRequestProto.parser(), message);
             if (term == NO_MESSAGE) {
                 // All messages of a stream have the same sender, recipient and term.
-                filter.admitLeader(request.getServerRequest(), request.getLeaderTerm(), stream);
-            } else {
-                // A checkpoint of an earlier leader may have replaced the state since.
-                filter.requireSameOrigin(request.getServerRequest(), stream);
+                check = filter.admitAppends(request, stream);
             }
+            check.accept(request);
             term = request.getLeaderTerm();
             Runnable append = () -> append(request);
             if (!turns.tryAppend(request, append)) {

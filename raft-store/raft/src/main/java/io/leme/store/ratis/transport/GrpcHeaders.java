@@ -2,6 +2,7 @@ package io.leme.store.ratis.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.store.consensus.Lineage;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -28,6 +29,9 @@ final class GrpcHeaders {
     /// Keeps trailers below gRPC's limit of 8 KB, also if every character is escaped.
     private static final int MAX_DESCRIPTION_CHARACTERS = 500;
 
+    /// See [PeerStream#lineage].
+    static final AsciiString LINEAGE = AsciiString.cached("leme-lineage");
+
     private GrpcHeaders() {}
 
     static Http2Headers request(String method, Address target, boolean secure, long caller) {
@@ -47,6 +51,11 @@ final class GrpcHeaders {
 
     static Optional<String> origin(Http2Headers request) {
         return Optional.ofNullable(request.get(ORIGIN)).map(CharSequence::toString);
+    }
+
+    static Optional<Lineage> lineage(Http2Headers request) {
+        return Optional.ofNullable(request.get(LINEAGE))
+                .flatMap(text -> Lineage.parse(text.toString()));
     }
 
     static Http2Headers response() {

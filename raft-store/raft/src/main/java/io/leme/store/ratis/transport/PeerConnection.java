@@ -151,6 +151,7 @@ final class PeerConnection extends Http2EventAdapter {
 
     void open(PeerStream stream, Http2Headers request) {
         stream.origin().ifPresent(origin -> request.add(GrpcHeaders.ORIGIN, origin));
+        stream.lineage().ifPresent(own -> request.add(GrpcHeaders.LINEAGE, own.toText()));
         int id = state.local().incrementAndGetNextStreamId();
         var _ = http2.encoder().writeHeaders(context, id, request, 0, false, context.newPromise());
         Http2Stream opened = state.stream(id);
@@ -277,7 +278,8 @@ final class PeerConnection extends Http2EventAdapter {
 
     private void accept(StreamService served, Http2Stream frames, Http2Headers request) {
         Objects.requireNonNull(account).used(false);
-        var stream = new PeerStream(loop, GrpcHeaders.origin(request));
+        var stream =
+                new PeerStream(loop, GrpcHeaders.origin(request), GrpcHeaders.lineage(request));
         attach(stream, frames);
         try {
             String method = String.valueOf(request.path());

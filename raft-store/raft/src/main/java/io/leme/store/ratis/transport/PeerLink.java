@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.consensus.Lineage;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.netty.bootstrap.Bootstrap;
@@ -64,9 +65,10 @@ public final class PeerLink {
         return open(method, Optional.empty(), listener);
     }
 
-    /// The same with a [PeerStream#origin].
-    public PeerStream open(String method, Optional<String> origin, StreamListener listener) {
-        var stream = new PeerStream(loop, origin);
+    /// The same with a [PeerStream#lineage].
+    public PeerStream open(String method, Optional<Lineage> lineage, StreamListener listener) {
+        var stream =
+                new PeerStream(loop, lineage.map(it -> Long.toHexString(it.origin())), lineage);
         stream.input().setListener(listener);
         if (!loop.execute(() -> open(stream, method))) {
             stream.ended(stopped());

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.error.GrpcCode;
 import io.netty.buffer.ByteBuf;
@@ -20,6 +21,7 @@ public final class PeerStream {
 
     private final PeerEventLoop loop;
     private final Optional<String> origin;
+    private final Optional<Lineage> lineage;
     private final StreamInput input =
             new StreamInput(thrown -> failNow(StreamException.of(thrown)));
     private final AtomicLong unsentBytes = new AtomicLong();
@@ -36,12 +38,13 @@ public final class PeerStream {
     private long countedBytes;
 
     PeerStream(PeerEventLoop loop) {
-        this(loop, Optional.empty());
+        this(loop, Optional.empty(), Optional.empty());
     }
 
-    PeerStream(PeerEventLoop loop, Optional<String> origin) {
+    PeerStream(PeerEventLoop loop, Optional<String> origin, Optional<Lineage> lineage) {
         this.loop = loop;
         this.origin = origin;
+        this.lineage = lineage;
     }
 
     /// A stream that can't be opened. The listener gets the failure on this thread.
@@ -53,10 +56,14 @@ public final class PeerStream {
         return stream;
     }
 
-    /// The [io.leme.store.consensus.ReplicatedState#origin] of the caller, in hexadecimal digits.
-    /// Earlier releases name none.
+    /// The [Lineage#origin] of the caller, in hexadecimal digits. Earlier releases name none.
     public Optional<String> origin() {
         return origin;
+    }
+
+    /// That of the caller when it began the call. Releases up to 0.5 name only its origin.
+    public Optional<Lineage> lineage() {
+        return lineage;
     }
 
     /// Counts the bytes of this stream for that member from now on.

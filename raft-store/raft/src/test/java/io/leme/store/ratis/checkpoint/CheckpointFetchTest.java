@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.ManualTicker;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReplicatedState;
@@ -75,7 +76,8 @@ class CheckpointFetchTest {
                         leader.address(),
                         new Timing(100, 1000),
                         Optional.empty());
-        var channels = new PeerChannels(settings.settings(), loop, new PeerTraffic(), () -> 0);
+        var channels =
+                new PeerChannels(settings.settings(), loop, new PeerTraffic(), () -> Lineage.NONE);
         fetch = new CheckpointFetch(channels, directory.resolve("in"), ticker);
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.ratis.Cluster;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.append.RatisLog;
@@ -103,7 +104,8 @@ class PeerPortTest {
                                 here.tls())
                         .settings();
         try (var loop = new PeerEventLoop(Duration.ZERO);
-                var channels = new PeerChannels(foreign, loop, new PeerTraffic(), () -> 0)) {
+                var channels =
+                        new PeerChannels(foreign, loop, new PeerTraffic(), () -> Lineage.NONE)) {
             assertThatThrownBy(() ->
                             get(
                                     channels.call(

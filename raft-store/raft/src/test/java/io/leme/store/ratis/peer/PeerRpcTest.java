@@ -2,6 +2,7 @@ package io.leme.store.ratis.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.consensus.Lineage;
 import io.leme.store.ratis.config.PeerIds;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Member;
@@ -38,7 +39,8 @@ class PeerRpcTest {
         try (var leader = new Loopback((_, _, stream) -> orderingShutdown(stream));
                 var loop = new PeerEventLoop(Duration.ZERO);
                 var channels =
-                        new PeerChannels(settings(leader), loop, new PeerTraffic(), () -> 0)) {
+                        new PeerChannels(
+                                settings(leader), loop, new PeerTraffic(), () -> Lineage.NONE)) {
             var rpc = new PeerRpc(SupportedRpcType.GRPC, channels, Duration.ofMinutes(2));
             var to = RaftRpcRequestProto.newBuilder().setReplyId(PeerIds.peer(2).toByteString());
 

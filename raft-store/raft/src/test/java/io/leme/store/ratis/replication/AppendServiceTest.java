@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.PeerIds;
 import io.leme.store.ratis.transport.Inbox;
@@ -73,6 +74,7 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
                                 CLUSTER,
                                 Set.of(),
                                 OptionalLong::empty,
+                                new LineageGuard(() -> Lineage.NONE),
                                 () -> 0,
                                 _ -> Optional.empty(),
                                 Ticker.SYSTEM),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.Cluster;
@@ -51,7 +52,9 @@ class CommitNotifierTest {
             assertThat(get(leader.append(last, 3, Entry.GOOD, 1).getFirst()))
                     .isEqualTo(AppendResult.SUCCESS);
             TermIndex second = leader.after(last, 2);
-            var channels = new PeerChannels(cluster.settings(2), loop, new PeerTraffic(), () -> 0);
+            var channels =
+                    new PeerChannels(
+                            cluster.settings(2), loop, new PeerTraffic(), () -> Lineage.NONE);
             channels.setAddress(
                     new RatisSettings.Member(1, new Address("127.0.0.1", cluster.port(1))));
             CommitNotifier notices = channels.newNotifier(1);
