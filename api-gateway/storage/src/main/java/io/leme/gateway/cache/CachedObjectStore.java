@@ -72,6 +72,14 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         state.objects().pages().expire(charges.memory().nanoTime());
     }
 
+    /// Ends the watches if the cache has been cut off from the store for too long, so that their
+    /// clients try another gateway. To be called every few seconds.
+    void endWatchesIfCutOff() {
+        if (reflector.checkCutOff(charges.memory().nanoTime())) {
+            state.close();
+        }
+    }
+
     /// Whether the cache has been filled.
     boolean isReady() {
         return state.revision() > 0;
@@ -233,6 +241,10 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     @Override
     public ObjectWatch watch(WatchQuery query) {
         requireReady();
+        if (reflector.isCutOff()) {
+            throw ApiErrors.serviceUnavailable(
+                    "the gateway is cut off from the changes of the store");
+        }
         charges.requireRoomForWatch();
         return switch (query.start()) {
             case WatchQuery.Start.After(long revision) -> state.watchAfter(query, revision);

@@ -151,6 +151,7 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     public void sweep() {
         memory.sweep();
         opened.forEach(CachedObjectStore::expirePages);
+        opened.forEach(CachedObjectStore::endWatchesIfCutOff);
         eviction.makeRoom(memory.budget().totalBytes() / SWEPT_SHARE);
     }
 

@@ -15,7 +15,9 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.Backoff;
+import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,9 @@ final class Reflector implements AutoCloseable {
                     StoredTexts.BATCH_BYTES,
                     4L * StoredTexts.BATCH_BYTES);
 
+    /// Longer than an election, and than most restarts of a single member.
+    private static final Duration MAX_OUTAGE = Duration.ofSeconds(15);
+
     private static final SelectionPredicate ALL =
             SelectionPredicate.EVERYTHING.with(OnUnreadable.REPORT);
 
@@ -60,6 +65,12 @@ final class Reflector implements AutoCloseable {
 
     private volatile @Nullable ObjectWatch watch;
     private volatile boolean closed;
+
+    /// Whether the last list has failed.
+    private volatile boolean listFailed;
+
+    private OptionalLong brokenNanos = OptionalLong.empty();
+    private volatile boolean longBroken;
 
     /// Whether keys have changed since the last list began.
     private volatile boolean keysChanged;
@@ -88,6 +99,26 @@ final class Reflector implements AutoCloseable {
         if (open != null) {
             open.requestProgress();
         }
+    }
+
+    /// Notes whether the store is reached, and returns [#isCutOff]. Called by one thread.
+    boolean checkCutOff(long nowNanos) {
+        brokenNanos =
+                isConnected()
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(brokenNanos.orElse(nowNanos));
+        longBroken = nowNanos - brokenNanos.orElse(nowNanos) >= MAX_OUTAGE.toNanos();
+        return longBroken;
+    }
+
+    /// Whether no change of the store could reach the cache for [#MAX_OUTAGE].
+    boolean isCutOff() {
+        return longBroken && !isConnected();
+    }
+
+    private boolean isConnected() {
+        ObjectWatch open = watch;
+        return open == null ? !listFailed : open.isConnected();
     }
 
     /// Lists again if a value could not be read, or can't be read by a list or change in progress.
@@ -136,11 +167,13 @@ final class Reflector implements AutoCloseable {
             keysChanged = false;
             try (ObjectWatch open = store.follow(fill())) {
                 watch = open;
+                listFailed = false;
                 applyChanges(open);
             } finally {
                 watch = null;
             }
         } catch (ApiException failure) {
+            listFailed = true;
             logFailure(failure.status().reason(), failure.status().message());
         } catch (RuntimeException broken) {
             if (!closed) {
@@ -212,6 +245,9 @@ final class Reflector implements AutoCloseable {
                 case WatchSignal.Changed first -> apply(signals.revisionOf(first));
                 case WatchSignal.Bookmark(long revision, boolean end) -> state.advance(revision);
                 case WatchSignal.Failed(var status) -> {
+                    if (status.equals(WatchSignal.Failed.OTHER_PAST)) {
+                        state.forgetRevision();
+                    }
                     logFailure(status.reason(), status.message());
                     return;
                 }

@@ -248,6 +248,17 @@ final class WatchCache {
         }
     }
 
+    /// Ends the watches with 410, and counts as not filled until the next list, whose revision may
+    /// be any.
+    void forgetRevision() {
+        lock.lock();
+        try {
+            watches.restartAt(0);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     void expireForReset() {
         lock.lock();
         try {

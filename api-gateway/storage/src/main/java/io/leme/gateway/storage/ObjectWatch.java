@@ -43,4 +43,9 @@ public interface ObjectWatch extends AutoCloseable {
     /// Ends the watch and wakes its reader. May be called repeatedly.
     @Override
     void close();
+
+    /// False while a watch of the store itself is broken, and waits to resume.
+    default boolean isConnected() {
+        return true;
+    }
 }

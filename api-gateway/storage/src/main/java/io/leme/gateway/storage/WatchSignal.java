@@ -1,6 +1,7 @@
 package io.leme.gateway.storage;
 
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,11 @@ public sealed interface WatchSignal {
     record Bookmark(long resourceVersion, boolean initialEventsEnd) implements WatchSignal {}
 
     /// The watch has failed; the client receives the status as an ERROR event. No signal follows.
-    record Failed(ApiStatus status) implements WatchSignal {}
+    record Failed(ApiStatus status) implements WatchSignal {
+        /// The revisions so far belong to another history than the store has now.
+        public static final ApiStatus OTHER_PAST =
+                ApiErrors.expired("too old resource version: the store has gone back").status();
+    }
 
     /// The watch has ended without an error: its lifetime is over, or it was closed. No signal
     /// follows.

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -167,8 +168,10 @@ public final class EtcdKeySpace implements KeySpace {
                         .withPrevious(listener.needsPreviousValues())
                         .withProgressNotify(true)
                         .withOwnStream(true);
-        return new EtcdFeed(
-                client.watches().watch(request, new FeedListener(listener, outages)), progress);
+        var connected = new AtomicBoolean(true);
+        Watcher watcher =
+                client.watches().watch(request, new FeedListener(listener, outages, connected));
+        return new EtcdFeed(watcher, progress, connected);
     }
 
     private Attempt attempt(
@@ -261,7 +264,13 @@ public final class EtcdKeySpace implements KeySpace {
     ///
     /// @param watcher resumes automatically after a broken connection
     /// @param progress whether progress requests to the store are reliable
-    record EtcdFeed(Watcher watcher, ProgressSupport progress) implements KeySpace.Feed {
+    record EtcdFeed(Watcher watcher, ProgressSupport progress, AtomicBoolean connected)
+            implements KeySpace.Feed {
+        @Override
+        public boolean isConnected() {
+            return connected.get();
+        }
+
         @Override
         public void requestProgress() {
             if (progress.isReliable()) {
@@ -279,7 +288,8 @@ public final class EtcdKeySpace implements KeySpace {
     ///
     /// Threads: the client makes one call at a time. While the listener waits for room in its
     /// buffer, the client reads nothing more from this feed's stream.
-    private record FeedListener(KeySpace.Listener listener, OutageLog outages)
+    private record FeedListener(
+            KeySpace.Listener listener, OutageLog outages, AtomicBoolean connected)
             implements WatchListener {
 
         @Override
@@ -314,11 +324,13 @@ public final class EtcdKeySpace implements KeySpace {
 
         @Override
         public void onDisconnected(StoreException cause) {
+            connected.set(false);
             outages.onInterrupted(this, cause.text());
         }
 
         @Override
         public void onResumed() {
+            connected.set(true);
             outages.onResumed(this);
         }
 

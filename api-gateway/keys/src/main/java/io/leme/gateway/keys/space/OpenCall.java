@@ -136,6 +136,9 @@ public final class OpenCall implements AutoCloseable {
     ///
     /// @throws ApiException if the call has to end
     public void check() {
+        if (keys.feed().wentBack()) {
+            throw ApiErrors.expired("the store has gone back; list the keys again");
+        }
         if (keys.isEnded()) {
             // Another key space may have the name by now, which the client finds when it comes
             // back.

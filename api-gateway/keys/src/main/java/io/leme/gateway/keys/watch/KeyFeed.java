@@ -3,6 +3,7 @@ package io.leme.gateway.keys.watch;
 import com.google.protobuf.ByteString;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.convert.ByteStringConverter;
 import io.leme.client.kv.Author;
@@ -41,6 +42,9 @@ public final class KeyFeed implements AutoCloseable {
     /// The store ignores a request for progress while the watcher catches up.
     private static final long PROGRESS_MILLIS = 20;
 
+    /// A feed that is broken for so many sweeps fails, so that its watchers try another gateway.
+    private static final int MAX_BROKEN_SWEEPS = 5;
+
     private final KeyCalls store;
     private final KeyTranslation translation;
     private final RecentEvents recent;
@@ -49,6 +53,7 @@ public final class KeyFeed implements AutoCloseable {
     private volatile @Nullable Run running;
     private long revision;
     private boolean closed;
+    private volatile boolean wentBack;
 
     /// The usage of the namespace at a revision.
     public record Counted(KeyAmounts usage, long revision) {}
@@ -168,6 +173,11 @@ public final class KeyFeed implements AutoCloseable {
             return Optional.empty();
         }
         synchronized (this) {
+            run.brokenSweeps = run.connected ? 0 : run.brokenSweeps + 1;
+            if (run.brokenSweeps > MAX_BROKEN_SWEEPS) {
+                run.onError(
+                        new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "cut off"));
+            }
             return Optional.ofNullable(run.initial).map(run.growth::plus);
         }
     }
@@ -199,7 +209,8 @@ public final class KeyFeed implements AutoCloseable {
                         .withPrevious(true);
         var run = new Run();
         synchronized (this) {
-            if (closed || current < revision) {
+            wentBack |= current < revision;
+            if (closed || wentBack) {
                 closed = true;
                 throw ApiErrors.serviceUnavailable(
                         "the keys of the namespace are being read again");
@@ -215,9 +226,14 @@ public final class KeyFeed implements AutoCloseable {
         return run;
     }
 
-    /// Whether it was closed, or has found the store at an earlier revision than its own.
+    /// Whether it was closed, or [#wentBack].
     public synchronized boolean isClosed() {
-        return closed;
+        return closed || wentBack;
+    }
+
+    /// Whether its revisions belong to another history than the store has now.
+    public boolean wentBack() {
+        return wentBack;
     }
 
     @Override
@@ -233,6 +249,8 @@ public final class KeyFeed implements AutoCloseable {
     private final class Run implements WatchListener {
         private volatile @Nullable Watcher watcher;
         private volatile boolean hasEvents;
+        private volatile boolean connected = true;
+        private int brokenSweeps;
         private @Nullable KeyAmounts initial;
         private KeyAmounts growth = KeyAmounts.NONE;
         private @Nullable StoreException failure;
@@ -312,6 +330,16 @@ public final class KeyFeed implements AutoCloseable {
         }
 
         @Override
+        public void onDisconnected(StoreException cause) {
+            connected = false;
+        }
+
+        @Override
+        public void onResumed() {
+            connected = true;
+        }
+
+        @Override
         public void onCompacted(long compactRevision) {
             onError(new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "compacted"));
         }
@@ -326,6 +354,7 @@ public final class KeyFeed implements AutoCloseable {
                         "The watch of {} has ended",
                         translation.layout().space().toStringUtf8(),
                         error);
+                wentBack |= error.is(ErrorReason.FUTURE_REVISION);
                 // Whatever has ended the feed, the write that waits for it has not been sent.
                 failure =
                         new StoreException(

@@ -101,6 +101,12 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     }
 
     @Override
+    public boolean isConnected() {
+        KeySpace.Feed open = feed;
+        return open == null || open.isConnected();
+    }
+
+    @Override
     public void drain(Duration delay) {
         session.drain(delay);
     }
@@ -156,6 +162,11 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
 
     @Override
     public void onEnd(StorageFailure why) {
+        if (why.kind() == StorageFailure.Kind.FUTURE_REVISION) {
+            session.fail(WatchSignal.Failed.OTHER_PAST);
+            return;
+        }
+
         ApiException error =
                 why.kind() == StorageFailure.Kind.COMPACTED
                         ? ApiErrors.expired(

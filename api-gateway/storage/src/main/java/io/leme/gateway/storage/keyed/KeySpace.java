@@ -91,6 +91,11 @@ public interface KeySpace {
         /// Requests a call of `onProgress`; the request may get lost.
         void requestProgress();
 
+        /// False while the feed is broken, and waits for a store that has a leader.
+        default boolean isConnected() {
+            return true;
+        }
+
         @Override
         void close();
     }

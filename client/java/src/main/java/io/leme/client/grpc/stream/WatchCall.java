@@ -61,7 +61,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
 
     void start() {
         member.calls().add(this);
-        call.start(this, RequireLeaderHeader.create());
+        call.start(this, stream.seen().addTo(RequireLeaderHeader.create()));
     }
 
     /// Uses a new id each time, so that late responses to an earlier one are ignored.
@@ -132,6 +132,15 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
     }
 
     @Override
+    public void onHeaders(Metadata headers) {
+        stream.runLocked(() -> {
+            if (stream.isCurrent(this) && stream.seen().onHeaders(headers)) {
+                stream.onOtherPast();
+            }
+        });
+    }
+
+    @Override
     public void onReady() {
         stream.runLocked(() -> {
             if (stream.isCurrent(this) && progressPending) {
@@ -145,6 +154,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> implements Open
         stream.runLocked(() -> {
             if (stream.isCurrent(this)) {
                 responseRequested = false;
+                stream.seen().onResponse(message.getHeader());
                 handle(message);
                 stream.requestNext();
             }

@@ -93,9 +93,14 @@ final class WatchSession implements Watcher {
         return request.keys();
     }
 
-    /// Whether the listener has taken over the care for progress and for the store's revision.
+    /// Whether the listener asks for progress itself.
     boolean tracksProgress() {
         return request.ownStream() && request.progressNotify();
+    }
+
+    /// Whether it goes on from a revision that the store has reported.
+    boolean hasRevision() {
+        return storeRevision > 0;
     }
 
     /// True once for a watcher whose creation was refused.
@@ -152,7 +157,7 @@ final class WatchSession implements Watcher {
             stream.fail(this, StoreExceptions.wentBack());
             return;
         }
-        if (revision < storeRevision && !tracksProgress()) {
+        if (revision < storeRevision) {
             stream.failIfStoreIsBefore(storeRevision, this);
         }
         clusterId = header.getClusterId();

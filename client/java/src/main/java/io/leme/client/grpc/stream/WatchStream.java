@@ -48,6 +48,7 @@ final class WatchStream {
     private final Runnable onEmpty;
     private final Backoff backoff;
     private final StreamLock lock = new StreamLock();
+    private final SeenHistory seen = new SeenHistory();
     private final Set<WatchSession> sessions = new LinkedHashSet<>();
 
     /// Sessions whose queue exceeds its limit.
@@ -69,6 +70,10 @@ final class WatchStream {
 
     ClientContext context() {
         return context;
+    }
+
+    SeenHistory seen() {
+        return seen;
     }
 
     long nextWatchId() {
@@ -161,6 +166,15 @@ final class WatchStream {
                                                 }));
                             }
                         });
+    }
+
+    /// Ends the watchers that an earlier call has served, because the store has another history.
+    void onOtherPast() {
+        for (WatchSession session : List.copyOf(sessions)) {
+            if (session.hasRevision()) {
+                fail(session, StoreExceptions.wentBack());
+            }
+        }
     }
 
     /// The queue of a slow session has room again.
