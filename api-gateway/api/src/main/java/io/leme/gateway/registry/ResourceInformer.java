@@ -167,6 +167,15 @@ public final class ResourceInformer implements AutoCloseable {
     }
 
     private void read(ObjectWatch open) throws InterruptedException {
+        // The store may have gone back since the last watch.
+        read = 0;
+        lock.lock();
+        try {
+            processed = NEVER;
+        } finally {
+            lock.unlock();
+        }
+
         Set<NamespacedName> unseen = new HashSet<>(reported);
         boolean stateComplete = false;
         WatchSignal signal = open.next();

@@ -251,6 +251,7 @@ public final class Informer {
             KubeObject known = cache.get(object.key());
             if (known != null
                     && known.resourceVersion() == object.resourceVersion()
+                    && known.uid().equals(object.uid())
                     && !isUnreadable(object.key())) {
                 return;
             }

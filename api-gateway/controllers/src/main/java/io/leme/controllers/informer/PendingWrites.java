@@ -21,6 +21,9 @@ final class PendingWrites {
     private long writtenVersion;
     private long seenVersion;
 
+    /// What `writtenVersion` was when the last list began.
+    private long writtenBeforeList;
+
     /// The lists that were asked for, and how many of these requests are answered.
     private long listsRequested = 1;
 
@@ -51,6 +54,7 @@ final class PendingWrites {
     OptionalLong openListRequest() {
         lock.lock();
         try {
+            writtenBeforeList = writtenVersion;
             return listsDone < listsRequested
                     ? OptionalLong.of(listsRequested)
                     : OptionalLong.empty();
@@ -59,10 +63,14 @@ final class PendingWrites {
         }
     }
 
+    /// A list that is older than an earlier write shows that the store has gone back, and lost it.
     void listed(long request, long resourceVersion) {
         change(() -> {
             listsDone = request;
             seenVersion = resourceVersion;
+            if (resourceVersion < writtenBeforeList) {
+                writtenVersion = resourceVersion;
+            }
         });
     }
 
@@ -94,7 +102,7 @@ final class PendingWrites {
     }
 
     private boolean hasSeen(long version, long deletion, long list) {
-        return seenVersion >= version
+        return seenVersion >= Math.min(version, writtenVersion)
                 && listsDone >= list
                 && (deleted.isEmpty() || deleted.firstEntry().getValue() > deletion);
     }

@@ -67,6 +67,18 @@ class InformerTest {
         assertThat(waits).containsExactly(true, false);
     }
 
+    @Test
+    void aWriteThatARestoreHasLostIsNotAwaited() {
+        informer.pending().listed(1, 10);
+        informer.pending().written(500);
+        informer.pending().requestList();
+        long request = informer.pending().openListRequest().orElseThrow();
+
+        informer.pending().listed(request, 20);
+
+        assertThat(hasPendingWrites()).isFalse();
+    }
+
     /// An interrupted thread notices the interrupt only if it has to wait.
     private boolean hasPendingWrites() {
         Thread.currentThread().interrupt();
