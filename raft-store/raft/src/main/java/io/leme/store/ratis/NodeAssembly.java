@@ -135,7 +135,7 @@ final class NodeAssembly {
         timeout = new ElectionTimeout(ticker, electionTimeout);
 
         channels = new PeerChannels(settings, threads.calling(), traffic, state::lineage);
-        var lineage = new LineageGuard(state::lineage);
+
         service = new PeerService(settings.cluster(), channels.demand());
         peerCalls = new RatisPeerCalls(service, channels);
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
@@ -143,6 +143,7 @@ final class NodeAssembly {
         applied = new AppliedIndex(state.applied(), threads.completions());
         marker = AppliedMarker.open(settings.directory());
         replay = new StartupReplay(marker, threads.completions());
+        var lineage = new LineageGuard(state::lineage, replay::isDone);
         var supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
         var eviction = new SegmentEviction(settings.segments(), ticker);
         var directory = new DirectorySync(settings, marker, supervisor, eviction::start);
@@ -267,6 +268,11 @@ final class NodeAssembly {
         }
     }
 
+    /// The others could not judge the lineage of a member that still replays its log.
+    private boolean mayStand() {
+        return health.verdict().mayStand() && (replay.isDone() || memberCount() == 1);
+    }
+
     private boolean isHealthy(long member) {
         return health.isHealthy(member);
     }
@@ -294,7 +300,7 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.installElectionTimers(clock, timeout, voter, () -> health.verdict().mayStand());
+        server.installElectionTimers(clock, timeout, voter, this::mayStand);
         server.start(observer, marker, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);

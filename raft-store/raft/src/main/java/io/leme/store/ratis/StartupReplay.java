@@ -46,6 +46,10 @@ final class StartupReplay {
         return done.copy();
     }
 
+    boolean isDone() {
+        return done.isDone();
+    }
+
     /// Called after the applied index has moved, because [#start] may have read the one before.
     void endIfReached(long index) {
         if (index >= awaited) {

@@ -10,11 +10,13 @@ import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Voter.History;
 import io.leme.store.lives.LifeMember.Run;
 import io.leme.store.lives.LifeNetwork.Access;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.ratis.Cluster;
+import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -96,6 +99,7 @@ final class Life implements AutoCloseable {
                 damageOne();
             }
             assertWholeAndEqual();
+            forkHistory();
         } catch (IOException | RuntimeException | AssertionError failure) {
             throw new AssertionError(
                     Stream.of(List.of(failure), story, members)
@@ -164,6 +168,49 @@ final class Life implements AutoCloseable {
         settle();
         victim.scrub();
         settle();
+    }
+
+    /// A majority gets empty disks or older images, and goes on. The others must keep what they
+    /// have, and confirm no read.
+    private void forkHistory() throws IOException {
+        boolean empty = random.nextInt(3) == 0;
+        story.add("a majority gets " + (empty ? "empty disks" : "older images"));
+        List<LifeMember> majority = members.subList(0, members.size() / 2 + 1);
+        List<LifeMember> minority = members.subList(majority.size(), members.size());
+        for (LifeMember member : majority) {
+            member.takeImage(empty);
+        }
+        for (int elections = random.nextInt(3); elections > 0; elections--) {
+            transferLeadership();
+        }
+        // Twice, because a member may not yet have noted on disk that it has applied the last
+        // write.
+        settle();
+        settle();
+        members.forEach(member -> network.set(member.id(), Access.NONE));
+        for (LifeMember member : members) {
+            member.crash();
+        }
+        for (LifeMember member : majority) {
+            member.returnToImage();
+            member.bringBack();
+        }
+        write(1 + random.nextInt(MAX_WRITES));
+        Run leader = leader().run();
+
+        bringAllBack();
+        for (LifeMember member : minority) {
+            RatisNode node = member.run().node();
+            var read = node.readIndex().await();
+            await("it diverges", () -> node.health().verdict().isSick(Health.Part.LINEAGE));
+            var kept = member.run().state().stateHash();
+            for (int i = 0; i < MAX_WRITES; i++) {
+                await("the majority writes", () -> writeThrough(leader));
+            }
+            assertThat(member.run().state().stateHash()).isEqualTo(kept);
+            assertThat(member.run().receivedCopies()).isZero();
+            assertThat(read.state()).isNotEqualTo(Future.State.SUCCESS);
+        }
     }
 
     private void bringAllBack() {

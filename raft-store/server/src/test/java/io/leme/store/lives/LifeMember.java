@@ -53,6 +53,7 @@ final class LifeMember {
     private int runs;
     private boolean wanted;
     private boolean damaged;
+    private boolean isNew = true;
     private String lastFailure = "none";
 
     /// What the member knew when its last run ended.
@@ -145,7 +146,8 @@ final class LifeMember {
         }
         long known = Cluster.divisionOf(node).getRaftLog().getLastCommittedIndex();
         current = Optional.of(new Run(state, node, failures, known));
-        if (runs == 0) {
+        if (isNew) {
+            isNew = false;
             node.voter().neverRan();
         }
         assertNothingForgotten();
@@ -210,6 +212,29 @@ final class LifeMember {
         } catch (StorageException failure) {
             run.failures.add(failure);
         }
+    }
+
+    /// Copies the files of the running member, or else none, for [#returnToImage].
+    void takeImage(boolean empty) throws IOException {
+        if (!empty) {
+            CrashImage.copy(home(), image());
+        }
+    }
+
+    /// For a member that is down. With an empty disk it is told that it is new, as the others
+    /// would.
+    void returnToImage() throws IOException {
+        runs++;
+        committed = -1;
+        term = 0;
+        isNew = !Files.exists(image());
+        if (!isNew) {
+            Files.move(image(), home());
+        }
+    }
+
+    private Path image() {
+        return root.resolve("member" + id + "-image");
     }
 
     String damage(RandomDamage damage) throws IOException {

@@ -6,6 +6,7 @@ import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,12 +24,15 @@ public final class LineageGuard {
     private static final Logger LOG = LoggerFactory.getLogger(LineageGuard.class);
 
     private final Supplier<Lineage> own;
+    private final BooleanSupplier replayed;
     private volatile @Nullable Leader refused;
 
     /// The term tells it from a later leadership of the same member.
     record Leader(String id, long term) {}
 
-    public LineageGuard(Supplier<Lineage> own) {
+    /// @param replayed whether the state again has all that it had applied before the start
+    public LineageGuard(Supplier<Lineage> own, BooleanSupplier replayed) {
+        this.replayed = replayed;
         this.own = own;
     }
 
@@ -44,6 +48,9 @@ public final class LineageGuard {
     /// Called for the first message of a leader's call. The leader has sent its lineage when it
     /// began the call, which may be before it applied the first commands of its term.
     void admit(Leader leader, PeerStream stream) {
+        if (!replayed.getAsBoolean()) {
+            throw new StreamException(GrpcCode.UNAVAILABLE, "the member still replays its log");
+        }
         check(leader, stream);
         if (stream.lineage()
                 .filter(theirs -> own.get().isUnconfirmedBy(theirs, leader.term))

@@ -74,7 +74,7 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
                                 CLUSTER,
                                 Set.of(),
                                 OptionalLong::empty,
-                                new LineageGuard(() -> Lineage.NONE),
+                                new LineageGuard(() -> Lineage.NONE, () -> true),
                                 () -> 0,
                                 _ -> Optional.empty(),
                                 Ticker.SYSTEM),
