@@ -9,7 +9,7 @@ import java.util.OptionalInt;
 /// @param externalHost the name in URLs for clients, with or without a port; empty for the
 ///   advertised address
 /// @param advertisedPort in the endpoints of the service `kubernetes`; empty for the gateway's own
-/// @param livezGracePeriod after the start, in which `/livez` does not wait for the caches
+/// @param livezGracePeriod after the start, in which `/livez/informer-sync` passes
 /// @param jsonLog whether the log is in Kubernetes' JSON format
 public record ServingSettings(
         ConnectionSettings connections,

@@ -206,7 +206,7 @@ public final class GatewayCommands {
             --enable-priority-and-fairness = true  Divide the sum of both limits among priority
                 levels. If false, each applies separately, and 0 is no limit.
             --livez-grace-period DURATION = 0s
-                Time after the start in which /livez passes while caches are loading.
+                Time after the start in which /livez/informer-sync passes in any case.
             --shutdown-delay-duration DURATION = 0s
                 Time to keep serving after SIGTERM, while /readyz fails.
             --shutdown-send-retry-after  After that delay, respond with 429 instead of 503.

@@ -130,6 +130,20 @@ class HttpFaceTest {
     }
 
     @Test
+    void aGatewayThatHasLostItsStoreLives() throws Exception {
+        gateway.killStore();
+        try {
+            assertEventually(
+                    () -> assertThat(send(admin, "/livez/etcd").statusCode()).isEqualTo(500));
+            assertThat(send(nobody, "/livez").body()).isEqualTo("ok");
+        } finally {
+            gateway.restartStore();
+            assertEventually(() -> assertThat(send(admin, MAPS).statusCode()).isEqualTo(200));
+            assertEventually(() -> assertThat(send(nobody, "/readyz").body()).isEqualTo("ok"));
+        }
+    }
+
+    @Test
     void discoveryComesInTheDialectThatWasAskedFor() throws Exception {
         String aggregated = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
         for (String root : new String[] {"/api", "/apis"}) {

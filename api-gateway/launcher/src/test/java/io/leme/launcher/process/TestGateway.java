@@ -198,6 +198,10 @@ public final class TestGateway implements AutoCloseable {
         });
     }
 
+    void killStore() throws InterruptedException {
+        etcd.kill();
+    }
+
     /// Kills the store and starts it again with its data.
     public void restartStore() throws IOException, InterruptedException {
         etcd.restart();

@@ -59,7 +59,7 @@ final class GatewayRoutes {
                                     "the gateway is waiting for its store",
                                     StatusDetails.NONE.withRetryAfter(RETRY_SECONDS)));
                 };
-        Map<String, Handler> others = probes(List.of(HealthCheck.PING), checks, features);
+        Map<String, Handler> others = probes(List.of(), checks, features);
         for (String root : List.of("/api", "/apis", "/openapi", "/metrics")) {
             others.put(root, unavailable);
         }
@@ -79,7 +79,7 @@ final class GatewayRoutes {
             Optional<ContainerSimulation> simulation) {
         ServedCatalog catalog = api.registry().catalog();
         Map<String, Handler> others =
-                probes(checks.liveness(), checks, api.context().schemas().features());
+                probes(checks.belowLiveness(), checks, api.context().schemas().features());
         others.putAll(descriptions(catalog::enabled, api.context().schemas(), api.address()));
         var measured = new MetricsHandler(metrics);
         others.put("/metrics", measured);
@@ -168,10 +168,10 @@ final class GatewayRoutes {
 
     /// Version and health, which need no authentication.
     private static Map<String, Handler> probes(
-            List<HealthCheck> liveness, ReadinessChecks checks, Features features) {
+            List<HealthCheck> belowLiveness, ReadinessChecks checks, Features features) {
         Map<String, Handler> probes = new HashMap<>();
         probes.put("/version", new VersionHandler(features));
-        probes.put("/livez", new HealthHandler("livez", liveness));
+        probes.put("/livez", new HealthHandler("livez", List.of(HealthCheck.PING), belowLiveness));
         probes.put("/healthz", new HealthHandler("healthz", checks.all()));
         probes.put("/readyz", new HealthHandler("readyz", checks.readiness()));
         return probes;

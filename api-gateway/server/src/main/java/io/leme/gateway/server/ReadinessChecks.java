@@ -44,12 +44,11 @@ final class ReadinessChecks {
         return opened;
     }
 
-    /// The checks of `/livez`. Tasks that run once after the start are left out, because a restart
-    /// would not help them.
-    List<HealthCheck> liveness() {
+    /// Checks that run only at a path of their own below `/livez`. They are no part of it, because
+    /// a restart helps neither the store nor the caches, and would end all gateways at once.
+    List<HealthCheck> belowLiveness() {
         HealthCheck caches = check("informer-sync", ApiWiring::cacheFault);
         return List.of(
-                HealthCheck.PING,
                 check("etcd", ApiWiring::storeFault),
                 new HealthCheck(
                         caches.name(), () -> caches.fault().get().filter(_ -> isPastGrace())));

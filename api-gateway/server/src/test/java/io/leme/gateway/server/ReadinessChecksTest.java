@@ -14,11 +14,11 @@ class ReadinessChecksTest {
         var nanos = new AtomicLong();
         var checks = new ReadinessChecks(Duration.ofDays(1), nanos::get);
 
-        assertThat(failing(checks.liveness())).containsExactly("etcd");
+        assertThat(failing(checks.belowLiveness())).containsExactly("etcd");
         assertThat(failing(checks.readiness())).contains("informer-sync");
 
         nanos.addAndGet(Duration.ofDays(1).toNanos());
-        assertThat(failing(checks.liveness())).containsExactly("etcd", "informer-sync");
+        assertThat(failing(checks.belowLiveness())).containsExactly("etcd", "informer-sync");
     }
 
     private static List<String> failing(List<HealthCheck> checks) {

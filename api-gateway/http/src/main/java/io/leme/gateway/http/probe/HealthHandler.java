@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,19 +22,26 @@ public final class HealthHandler implements Handler {
 
     private final String name;
     private final List<HealthCheck> checks;
+    private final List<HealthCheck> byPath;
 
     /// The checks whose failure has been logged, because a load balancer asks every few seconds.
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
     /// @param name of the probe, such as `readyz`
     public HealthHandler(String name, List<HealthCheck> checks) {
+        this(name, checks, List.of());
+    }
+
+    /// @param separate checks that run only at their own paths
+    public HealthHandler(String name, List<HealthCheck> checks, List<HealthCheck> separate) {
+        this.byPath = Stream.concat(checks.stream(), separate.stream()).toList();
         this.name = name;
         this.checks = List.copyOf(checks);
     }
 
     /// The paths that run a single check.
     public List<String> checkPaths() {
-        return checks.stream().map(check -> "/" + name + "/" + check.name()).toList();
+        return byPath.stream().map(check -> "/" + name + "/" + check.name()).toList();
     }
 
     @Override
@@ -72,7 +80,7 @@ public final class HealthHandler implements Handler {
     }
 
     private Reply one(String only) {
-        return checks.stream()
+        return byPath.stream()
                 .filter(check -> check.name().equals(only))
                 .findFirst()
                 .<Reply>map(check ->
