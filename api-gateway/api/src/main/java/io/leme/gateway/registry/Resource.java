@@ -27,6 +27,11 @@ public interface Resource {
         return Optional.empty();
     }
 
+    /// Checks by a consistent read that a custom resource still follows its definition.
+    ///
+    /// @throws ApiException ServiceUnavailable if a newer catalog will replace or drop it
+    default void confirmDefinition() {}
+
     /// The same resource as it was at a revision of its store, for gets and lists.
     ///
     /// @param onUnreadable runs for each value that can't be read

@@ -168,6 +168,13 @@ public final class Exchange {
         return List.copyOf(warnings);
     }
 
+    /// Goes back to an earlier result of [#warnings], for a request that is decided again.
+    public void resetWarnings(List<String> earlier) {
+        warnings.clear();
+        cutWarningsChars = 0;
+        earlier.forEach(this::warn);
+    }
+
     /// Adds a header field to the response, also if that is an error.
     public void addResponseField(String name, String value) {
         responseFields.add(new HttpField(name, value));

@@ -124,6 +124,11 @@ final class ResourceStores implements ObjectStores {
                 nanoTime);
     }
 
+    @Override
+    public void close(StoredType declared) {
+        opened.values().forEach(types -> types.values().remove(declared));
+    }
+
     /// Returns the declared key prefixes of the types that their stores show to have no key in a
     /// namespace.
     ///

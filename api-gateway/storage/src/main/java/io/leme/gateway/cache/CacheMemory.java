@@ -56,6 +56,13 @@ final class CacheMemory implements AutoCloseable {
         return cache;
     }
 
+    /// Gives back the memory of a cache that has stopped.
+    synchronized void release(WatchCache cache) {
+        cache.history().shrinkTo(0);
+        cache.objects().drop();
+        caches.remove(cache);
+    }
+
     ChangeHistory newHistory() {
         return new ChangeHistory(historyBytes);
     }

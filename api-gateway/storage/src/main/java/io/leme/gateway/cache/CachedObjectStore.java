@@ -1,7 +1,6 @@
 package io.leme.gateway.cache;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -14,6 +13,7 @@ import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.gateway.storage.WatchQuery;
+import io.leme.gateway.storage.WritePrecondition;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -85,8 +85,12 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         return state.revision() > 0;
     }
 
+    StoredType type() {
+        return charges.type();
+    }
+
     GroupResource resource() {
-        return charges.type().resource();
+        return type().resource();
     }
 
     /// Waits briefly until the cache has every change up to a revision. If the store reports no
@@ -218,9 +222,14 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
 
     /// Shares the cache.
     @Override
-    public ObjectStore withPrecondition(CreatePrecondition precondition) {
+    public ObjectStore withPrecondition(WritePrecondition precondition) {
         return new CachedObjectStore(
                 below.withPrecondition(precondition), settings, reflector, pages);
+    }
+
+    @Override
+    public void confirmDefinition() {
+        below.confirmDefinition();
     }
 
     @Override

@@ -24,6 +24,9 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     /// A sweep makes room for the budget divided by this, at most.
     private static final int SWEPT_SHARE = 64;
 
+    /// The cache of a closed type stops at this sweep, when its watches have had the last changes.
+    private static final int LAST_SWEEP = 2;
+
     private static final Duration DELIVERY_POLL = Duration.ofNanos(500_000);
 
     private final ObjectStores below;
@@ -32,6 +35,11 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     private final TextEviction eviction;
     private final List<CachedObjectStore> opened = new CopyOnWriteArrayList<>();
     private final Map<String, List<CachedObjectStore>> byGroup = new ConcurrentHashMap<>();
+
+    /// The caches of closed types, each with the number of sweeps since.
+    private final Map<CachedObjectStore, Integer> closing = new ConcurrentHashMap<>();
+
+    private volatile boolean filled;
 
     public CachedObjectStores(
             ObjectStores below,
@@ -49,9 +57,29 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         CachedObjectStore store =
                 CachedObjectStore.open(below.open(type), type, settings, memory, eviction);
         opened.add(store);
-        byGroup.computeIfAbsent(type.resource().group(), _ -> new CopyOnWriteArrayList<>())
-                .add(store);
+        byGroup.compute(
+                type.resource().group(),
+                (_, others) -> {
+                    List<CachedObjectStore> all =
+                            others == null ? new CopyOnWriteArrayList<>() : others;
+                    all.add(store);
+                    return all;
+                });
         return store;
+    }
+
+    @Override
+    public void close(StoredType type) {
+        for (CachedObjectStore each : opened) {
+            if (each.type().equals(type)) {
+                opened.remove(each);
+                byGroup.computeIfPresent(
+                        type.resource().group(),
+                        (_, all) -> all.remove(each) && all.isEmpty() ? null : all);
+                closing.put(each, 0);
+            }
+        }
+        below.close(type);
     }
 
     /// The stores below, for types that are never listed or watched.
@@ -59,9 +87,13 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         return below;
     }
 
-    /// Whether the caches of all types have been filled.
+    /// Whether the caches of all types have been filled once. A type that is opened later does not
+    /// count, because all gateways open it at the same moment.
     public boolean isReady() {
-        return opened.stream().allMatch(CachedObjectStore::isReady);
+        if (!filled && opened.stream().allMatch(CachedObjectStore::isReady)) {
+            filled = true;
+        }
+        return filled;
     }
 
     /// Confirms that the caches of some types have all that was written before the call.
@@ -149,10 +181,25 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     /// Drops old changes from the histories, and evicts texts for watches and streams that have
     /// been opened. To be called every few seconds.
     public void sweep() {
+        closing.forEach(this::continueClosing);
         memory.sweep();
         opened.forEach(CachedObjectStore::expirePages);
         opened.forEach(CachedObjectStore::endWatchesIfCutOff);
         eviction.makeRoom(memory.budget().totalBytes() / SWEPT_SHARE);
+    }
+
+    /// The memory is released one sweep after the stop, when nothing is added any more.
+    private void continueClosing(CachedObjectStore store, int sweeps) {
+        if (sweeps == LAST_SWEEP) {
+            closing.remove(store);
+            eviction.remove(store.state());
+            memory.release(store.state());
+            return;
+        }
+        closing.put(store, sweeps + 1);
+        if (sweeps + 1 == LAST_SWEEP) {
+            store.close();
+        }
     }
 
     /// The memory of the histories of all types.
@@ -168,6 +215,7 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     @Override
     public void close() {
         opened.forEach(CachedObjectStore::close);
+        closing.keySet().forEach(CachedObjectStore::close);
         memory.close();
     }
 }

@@ -234,4 +234,10 @@ final class CachedObjects {
     long bytes() {
         return objects.bytes();
     }
+
+    /// Removes the objects from the budget.
+    void drop() {
+        objects.drop();
+        pages.clear();
+    }
 }

@@ -33,6 +33,10 @@ final class TextEviction {
         caches.add(cache);
     }
 
+    void remove(WatchCache cache) {
+        caches.remove(cache);
+    }
+
     /// Evicts texts if memory is short.
     ///
     /// @param takenBytes what the caller has added, or is about to

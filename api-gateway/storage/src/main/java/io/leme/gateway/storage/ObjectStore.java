@@ -78,8 +78,11 @@ public interface ObjectStore {
     /// @throws io.leme.machinery.meta.status.ApiException NotFound, or Conflict if it is readable
     void deleteUnreadable(NamespacedName name, boolean dryRun);
 
-    /// The same objects, of which new ones are only created under a precondition.
-    ObjectStore withPrecondition(CreatePrecondition precondition);
+    /// The same objects, which are only written under a precondition.
+    ObjectStore withPrecondition(WritePrecondition precondition);
+
+    /// Checks that precondition without a write: see [WritePrecondition#confirm].
+    void confirmDefinition();
 
     /// The objects as they were at a revision, for gets and lists. It reaches all of the history
     /// that the store has, also what has expired for the other methods.

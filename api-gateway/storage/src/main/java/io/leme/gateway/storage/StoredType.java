@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 /// @param kind of the stored objects
 /// @param keyPrefix for example `/registry/configmaps/` or `/registry/leases/`; ends with a slash
 /// @param fields returns the value of a selectable field, or an empty text if it is absent
-/// @param definitionKey key of the object that defines this type, which a [CreatePrecondition] is
+/// @param definitionKey key of the object that defines this type, which a [WritePrecondition] is
 ///   about; empty for built-in types
 /// @param forms in which objects may be stored
 /// @param fieldLabels supplies the selectable fields beside name and namespace; those of a custom

@@ -11,6 +11,7 @@ import io.leme.gateway.storage.ObjectStoreContract;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.gateway.storage.StorageSamples;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
@@ -237,6 +238,19 @@ class CachedObjectStoreTest extends ObjectStoreContract {
 
             assertThat(fresh.isReady()).isFalse();
             assertThat(refusalOf(() -> cold.list(any)).code()).isEqualTo(429);
+        }
+    }
+
+    @Test
+    void aTypeThatIsOpenedLaterDoesNotEndReadiness() {
+        try (CachedObjectStores fresh = hastyStores()) {
+            var _ = fresh.open(TYPE);
+            eventually(fresh::isReady);
+            keys.setUnreachable(true);
+
+            var _ = fresh.open(StorageSamples.coreType("secrets", "Secret"));
+
+            assertThat(fresh.isReady()).isTrue();
         }
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What every object store does, whatever it keeps its objects in.
-public abstract class ObjectStoreContract extends CreatePreconditionContract {
+public abstract class ObjectStoreContract extends WritePreconditionContract {
     protected static final ReadVersion MOST_RECENT = new ReadVersion.MostRecent();
 
     /// Of a watch that is to outlive its test.

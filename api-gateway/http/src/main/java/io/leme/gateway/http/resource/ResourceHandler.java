@@ -9,15 +9,18 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
-import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.FragmentCache;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
+import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.RouteErrors;
+import io.leme.machinery.meta.status.StatusReason;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -28,11 +31,27 @@ import java.util.function.Supplier;
 ///
 /// As in kube-apiserver, an unknown path gets a Status in a built-in group and version, and plain
 /// text in all others.
+///
+/// The catalog follows the definitions of custom resources with a delay. Each write compares the
+/// version of its definition in the store, and an answer without a write is confirmed by a read. A
+/// request that an outdated definition has decided is decided again.
 public final class ResourceHandler implements Handler {
     private static final long FRAGMENT_BYTES =
             Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 64);
 
+    private static final int MAX_DECISIONS = 4;
+
+    /// The refusals that a definition can cause. Nothing has been written after any of them.
+    private static final List<StatusReason> BY_DEFINITION =
+            List.of(
+                    StatusReason.BAD_REQUEST,
+                    StatusReason.INVALID,
+                    StatusReason.FORBIDDEN,
+                    StatusReason.NOT_FOUND,
+                    StatusReason.SERVICE_UNAVAILABLE);
+
     private final Supplier<ResourceCatalog> catalogs;
+    private final CurrentCatalog current;
     private final Map<String, Function<ResourceCall, Reply>> verbs;
     private final ProtobufWriter writer;
 
@@ -44,6 +63,7 @@ public final class ResourceHandler implements Handler {
             InstantSource clock,
             LongSupplier nanoTime) {
         this.catalogs = catalogs;
+        this.current = new CurrentCatalog(catalogs);
         this.writer = writer;
         ProtobufWriter reusing = writer.reusing(new FragmentCache(FRAGMENT_BYTES));
         var encodings = new SharedEncodings();
@@ -71,10 +91,53 @@ public final class ResourceHandler implements Handler {
         }
         ResourceCatalog catalog = catalogs.get();
         Optional<Resource> resource = ResourceRoutes.find(catalog, info);
-        if (resource.isEmpty()) {
-            return notFound(catalog, info);
+        if (resource.isPresent() && writer.supports(resource.get().definition().kind())) {
+            return serve(exchange, info, resource.get());
         }
-        ResourceDefinition definition = resource.get().definition();
+        if (resource.isEmpty()) {
+            requireCustomVersion(catalog, info);
+        }
+        if (resource.filter(each -> ResourceRoutes.isInScope(info, each.definition())).isEmpty()
+                || (!info.isReading() && exchange.request().query().first("dryRun").isPresent())) {
+            resource = findCurrent(info);
+        }
+        List<String> warnings = exchange.warnings();
+        for (int decisions = 1; resource.isPresent(); decisions++) {
+            try {
+                return serve(exchange, info, resource.get());
+            } catch (ApiException refusal) {
+                Optional<Resource> used = resource;
+                if (decisions < MAX_DECISIONS && mayDependOnDefinition(refusal, exchange, info)) {
+                    resource = findCurrent(info);
+                }
+                if (resource.equals(used)) {
+                    throw refusal;
+                }
+                exchange.resetWarnings(warnings);
+            }
+        }
+        return NotFoundPage.reply();
+    }
+
+    private Optional<Resource> findCurrent(RequestInfo.OfResource info) {
+        var path = new GroupVersionResource(info.group(), info.version(), info.resource());
+        return current.await(path).find(path);
+    }
+
+    private static boolean mayDependOnDefinition(
+            ApiException refusal, Exchange exchange, RequestInfo.OfResource info) {
+        if (refusal.is(StatusReason.NOT_FOUND) && info.subresource().isEmpty()) {
+            return !info.isReading() && !info.verb().equals("delete");
+        }
+        // Server-side apply, which is safe to repeat, refuses an unknown field with 500.
+        return BY_DEFINITION.stream().anyMatch(refusal::is)
+                || (refusal.status().code() == StatusReason.INTERNAL_ERROR.code()
+                        && PatchType.ofContentType(exchange.request().header("content-type"))
+                                .equals(Optional.of(PatchType.APPLY)));
+    }
+
+    private Reply serve(Exchange exchange, RequestInfo.OfResource info, Resource resource) {
+        ResourceDefinition definition = resource.definition();
         boolean builtIn = writer.supports(definition.kind());
         if (!builtIn && !ResourceRoutes.isInScope(info, definition)) {
             return NotFoundPage.reply();
@@ -95,12 +158,12 @@ public final class ResourceHandler implements Handler {
         if (verb == null) {
             throw RouteErrors.methodNotAllowed();
         }
-        var call = new ResourceCall(exchange, info, exchange.decorated(resource.get()));
+        var call = new ResourceCall(exchange, info, exchange.decorated(resource));
         ResourceAudit.deprecated(call);
         return info.isReading() ? verb.apply(call) : call.author().around(() -> verb.apply(call));
     }
 
-    private Reply notFound(ResourceCatalog catalog, RequestInfo.OfResource info) {
+    private void requireCustomVersion(ResourceCatalog catalog, RequestInfo.OfResource info) {
         var version = new GroupVersion(info.group(), info.version());
         if (catalog.fixed().stream()
                 .map(Resource::definition)
@@ -109,9 +172,5 @@ public final class ResourceHandler implements Handler {
                                 && writer.supports(each.kind()))) {
             throw RouteErrors.notFound();
         }
-        new UnservedKinds(catalog)
-                .requireAbsent(
-                        new GroupVersionResource(info.group(), info.version(), info.resource()));
-        return NotFoundPage.reply();
     }
 }

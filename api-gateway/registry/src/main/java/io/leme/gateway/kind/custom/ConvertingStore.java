@@ -2,7 +2,6 @@ package io.leme.gateway.kind.custom;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.VersionConversion;
-import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -12,6 +11,7 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.gateway.storage.WatchQuery;
+import io.leme.gateway.storage.WritePrecondition;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
@@ -90,8 +90,13 @@ class ConvertingStore implements ObjectStore {
     }
 
     @Override
-    public ObjectStore withPrecondition(CreatePrecondition precondition) {
+    public ObjectStore withPrecondition(WritePrecondition precondition) {
         return new ConvertingStore(delegate.withPrecondition(precondition), conversion);
+    }
+
+    @Override
+    public void confirmDefinition() {
+        delegate.confirmDefinition();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.leme.gateway.kind.custom;
 
-import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -9,6 +8,7 @@ import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.WritePrecondition;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -80,7 +80,7 @@ final class CustomObjectStore extends ConvertingStore {
     }
 
     @Override
-    public ObjectStore withPrecondition(CreatePrecondition precondition) {
+    public ObjectStore withPrecondition(WritePrecondition precondition) {
         return new CustomObjectStore(
                 delegate.withPrecondition(precondition), generation, converted, firstRevision);
     }

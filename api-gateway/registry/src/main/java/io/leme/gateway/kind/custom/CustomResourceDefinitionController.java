@@ -9,10 +9,10 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceReflector;
 import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.WritePrecondition;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.TimeSlice;
@@ -25,6 +25,8 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.ApiStatus;
+import io.leme.machinery.meta.status.StatusDetails;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,7 +45,7 @@ import java.util.function.Consumer;
 public final class CustomResourceDefinitionController implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
-    private static final GroupVersionResource DEFINITIONS =
+    static final GroupVersionResource DEFINITIONS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
     private static final RequestContext CONTEXT =
             RequestContext.GATEWAY.by("crd-status-controller");
@@ -235,23 +237,56 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         return revision;
     }
 
-    /// The definition by which a create was admitted. While it waited for admission or for the
-    /// store, the definition may have been deleted, and even replaced by another one of the same
-    /// name.
+    /// The definition by which a write was decided. The store may have a newer one already. While
+    /// the write waited for admission or for the store, the definition may also have been deleted,
+    /// and even replaced by another one of the same name.
     ///
-    /// @param resource whose objects are created
+    /// @param definitions the resource of the definitions
+    /// @param resource whose objects are written
     /// @param uid of the definition
+    /// @param generation of the definition, which counts the changes of its `spec`
     /// @param resourceVersion of the definition; [#NONE] if it admits no create
-    record AdmittingDefinition(GroupResource resource, String uid, long resourceVersion)
-            implements CreatePrecondition, AdmissionPlugin {
+    record AdmittingDefinition(
+            Resource definitions,
+            GroupResource resource,
+            String uid,
+            long generation,
+            long resourceVersion)
+            implements WritePrecondition, AdmissionPlugin {
         /// No definition has this version.
         private static final long NONE = -1;
 
-        static AdmittingDefinition of(ApiObject definition, GroupResource resource) {
+        static AdmittingDefinition of(
+                Resource definitions, ApiObject definition, GroupResource resource) {
+            ObjectMeta meta = definition.meta();
             return new AdmittingDefinition(
+                    definitions,
                     resource,
-                    definition.meta().uid(),
-                    definition.meta().isTerminating() ? NONE : definition.resourceVersion());
+                    meta.uid(),
+                    meta.generation(),
+                    meta.isTerminating() ? NONE : definition.resourceVersion());
+        }
+
+        /// A list is confirmed by revisions, while a get would transfer the schemas each time.
+        @Override
+        public long confirm() {
+            return definitions.list("", ListOptions.ALL.named(resource.toString())).items().stream()
+                    .filter(each -> isSame(each.meta()))
+                    .findFirst()
+                    .orElseThrow(this::outdated)
+                    .resourceVersion();
+        }
+
+        private boolean isSame(ObjectMeta newest) {
+            return newest.uid().equals(uid) && newest.generation() == generation;
+        }
+
+        private ApiException outdated() {
+            return new ApiException(
+                    ApiStatus.failure(
+                            StatusReason.SERVICE_UNAVAILABLE,
+                            "the definition of " + resource + " has changed; please try again",
+                            StatusDetails.NONE.withRetryAfter(1)));
         }
 
         @Override
@@ -266,6 +301,9 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
                                             "the server could not find the requested resource"));
             if (newest.isTerminating()) {
                 throw refusal(name.name());
+            }
+            if (!isSame(newest)) {
+                throw outdated();
             }
         }
 

@@ -70,8 +70,9 @@ final class DefinedKinds {
     /// @param definition with the status that it should have
     void put(ApiObject definition) {
         String name = definition.name().name();
+        stores.add(name);
         if (DefinitionNames.isRefused(definition.tree())) {
-            remove(name);
+            withdraw(name);
             return;
         }
         try {
@@ -79,11 +80,17 @@ final class DefinedKinds {
         } catch (IllegalArgumentException unusable) {
             LOG.warn(
                     "Custom resource definition {} is not served: {}", name, unusable.getMessage());
-            remove(name);
+            withdraw(name);
         }
     }
 
+    /// Forgets a deleted definition.
     void remove(String name) {
+        withdraw(name);
+        stores.remove(name);
+    }
+
+    private void withdraw(String name) {
         replace(name, List.of());
         end(generations.remove(name));
     }
@@ -113,8 +120,14 @@ final class DefinedKinds {
         ObjectNode tree = generation.shared(definition.tree());
         CustomResourceDefinitionVersion stored = CustomResourceDefinitionVersion.stored(tree);
         GroupResource resource = stored.definition().resource().groupResource();
-        var admitting = AdmittingDefinition.of(definition, resource);
-        ObjectStore objects = stores.of(generation.strategy(stored)).withPrecondition(admitting);
+        var admitting =
+                AdmittingDefinition.of(
+                        builtIn.find(CustomResourceDefinitionController.DEFINITIONS).orElseThrow(),
+                        definition,
+                        resource);
+        ObjectStore objects =
+                stores.of(definition.name().name(), generation.strategy(stored))
+                        .withPrecondition(admitting);
         // Field managers may have written in versions that are no longer served.
         Map<String, VersionConversion> conversions = new HashMap<>();
         for (CustomResourceDefinitionVersion version : stored.all()) {
@@ -169,7 +182,9 @@ final class DefinedKinds {
         long first = 0;
         if (known != null && known.uid().equals(definition.meta().uid())) {
             ObjectStore objects =
-                    stores.of(strategy(CustomResourceDefinitionVersion.stored(definition.tree())));
+                    stores.of(
+                            definition.name().name(),
+                            strategy(CustomResourceDefinitionVersion.stored(definition.tree())));
             long revision = objects.currentRevision();
             known.endAt(revision);
             // Without progress, the cache of a quiet kind would never reach the revision.
@@ -218,6 +233,6 @@ final class DefinedKinds {
     Resource storedObjects(ApiObject definition) {
         CustomResourceStrategy strategy =
                 strategy(CustomResourceDefinitionVersion.stored(definition.tree()));
-        return new StoredResource(strategy, stores.of(strategy), parts);
+        return new StoredResource(strategy, stores.of(definition.name().name(), strategy), parts);
     }
 }

@@ -150,6 +150,11 @@ public final class StoredResource implements Resource {
     }
 
     @Override
+    public void confirmDefinition() {
+        resource.store().confirmDefinition();
+    }
+
+    @Override
     public Resource at(long revision, Runnable onUnreadable) {
         return new StoredResource(resource.at(revision, onUnreadable), Map.of());
     }

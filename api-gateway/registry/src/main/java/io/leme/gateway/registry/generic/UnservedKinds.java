@@ -3,6 +3,7 @@ package io.leme.gateway.registry.generic;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -16,10 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/// Finds the kinds that exist but are missing from a catalog, because their
-/// CustomResourceDefinition or APIService can't be read, or could not be until a moment ago. Their
-/// objects must not be taken for deleted: a garbage collector would delete all that they own.
+/// Finds the kinds that exist but are missing from a catalog, because it lags or because their
+/// CustomResourceDefinition or APIService can't be read. Their objects must not be taken for
+/// deleted: a garbage collector would delete all that they own. Definitions are read consistently.
 public record UnservedKinds(ResourceCatalog catalog) {
     private static final GroupVersionResource DEFINITIONS =
             new GroupVersionResource("apiextensions.k8s.io", "v1", "customresourcedefinitions");
@@ -53,22 +55,43 @@ public record UnservedKinds(ResourceCatalog catalog) {
     /// @throws ApiException if it may be such a kind
     public void requireAbsent(GroupVersionResource missing) {
         if (!catalog.serves(missing.groupVersion())) {
-            var _ = find(API_SERVICES, missing.version() + "." + missing.group());
+            var _ = find(API_SERVICES, missing.version() + "." + missing.group(), "0");
         }
-        String name = definitionName(missing);
-        find(DEFINITIONS, name)
-                .filter(_ -> catalog.versionsOf(missing.groupResource()).isEmpty())
-                .ifPresent(UnservedKinds::requireInactive);
+        requireAbsent(missing.groupResource());
+    }
+
+    /// @throws ApiException if the catalog has no version of a resource that may be such a kind
+    public void requireAbsent(GroupResource resource) {
+        if (!resource.group().isEmpty() && catalog.versionsOf(resource).isEmpty()) {
+            find(DEFINITIONS, resource.toString(), "").ifPresent(UnservedKinds::requireInactive);
+        }
+    }
+
+    /// Whether a definition has a kind in a group and version, whatever the catalog says.
+    public boolean isDefined(GroupVersion api) {
+        return catalog.find(DEFINITIONS).stream()
+                .flatMap(each -> each.listReadable("", ListOptions.ALL).items().stream())
+                .filter(each -> each.name().name().endsWith("." + api.group()))
+                .map(ApiObject::tree)
+                .filter(each -> each.at("/spec/group").asText().equals(api.group()))
+                .flatMap(UnservedKinds::servedVersions)
+                .anyMatch(api.version()::equals);
     }
 
     private static void requireInactive(ApiObject definition) {
-        ObjectNode tree = definition.tree();
-        if (Condition.find(tree.path("status"), "Established").is(ConditionStatus.TRUE)
-                && tree.at("/spec/versions")
-                        .valueStream()
-                        .anyMatch(each -> each.path("served").asBoolean())) {
+        if (servedVersions(definition.tree()).findAny().isPresent()) {
             throw ApiErrors.serviceUnavailable(definition.name().name() + " is not served yet");
         }
+    }
+
+    private static Stream<String> servedVersions(ObjectNode definition) {
+        boolean established =
+                Condition.find(definition.path("status"), "Established").is(ConditionStatus.TRUE);
+        return definition
+                .at("/spec/versions")
+                .valueStream()
+                .filter(each -> established && each.path("served").asBoolean())
+                .map(each -> each.path("name").asText());
     }
 
     private Set<String> servedNames() {
@@ -83,13 +106,13 @@ public record UnservedKinds(ResourceCatalog catalog) {
 
     private List<ApiObject> all(GroupVersionResource type) {
         return catalog.find(type)
-                .map(each -> each.list("", ListOptions.ALL_FROM_MEMORY).items())
+                .map(each -> each.list("", ListOptions.ALL).items())
                 .orElse(List.of());
     }
 
-    private Optional<ApiObject> find(GroupVersionResource type, String name) {
+    private Optional<ApiObject> find(GroupVersionResource type, String name, String version) {
         try {
-            return catalog.find(type).map(each -> each.get(new NamespacedName("", name), "0"));
+            return catalog.find(type).map(each -> each.get(new NamespacedName("", name), version));
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
             return Optional.empty();

@@ -217,11 +217,9 @@ class WriteShortcutsTest {
                             .orElseThrow();
             schemas.putCustom(Map.of(version.kind(), version.schema(metadata)));
             var strategy = new CustomResourceStrategy(version, schemas.settled(), () -> 0);
-            resource =
-                    new StoredResource(
-                            strategy,
-                            new CustomResourceStores(this::open).of(strategy),
-                            dependencies);
+            var stores = new CustomResourceStores(this::open);
+            stores.add("any");
+            resource = new StoredResource(strategy, stores.of("any", strategy), dependencies);
         }
 
         /// The written object or the error, and the warnings.

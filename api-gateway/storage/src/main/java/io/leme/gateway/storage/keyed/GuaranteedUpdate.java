@@ -62,7 +62,7 @@ final class GuaranteedUpdate {
         record Retry(State newer) implements AttemptResult {}
     }
 
-    /// @param creation writes the object if it does not exist
+    /// @param creation writes the object
     GuaranteedUpdate(ObjectCreation creation, NamespacedName name, ObjectUpdate update) {
         this.keys = creation.keys();
         this.type = creation.type();
@@ -136,6 +136,8 @@ final class GuaranteedUpdate {
                 return new AttemptResult.Retry(present);
             }
             if (!present.isStale()) {
+                // An outdated schema may have pruned the change away.
+                creation.confirmDefinition();
                 return done(UpdateOutcome.Effect.UNCHANGED, value.at(state.revision()));
             }
         }
@@ -160,7 +162,7 @@ final class GuaranteedUpdate {
 
     private KeySpace.Attempt put(State state, byte[] bytes, List<WriteGuard> guards) {
         return state.object().isPresent()
-                ? errors.call("update", () -> keys.put(key(), bytes, state.revision(), guards))
+                ? creation.replace(name, bytes, state.revision(), guards)
                 : creation.put("update", name, bytes, guards);
     }
 

@@ -2,7 +2,6 @@ package io.leme.gateway.storage.keyed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.ChangeFeed;
-import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -13,6 +12,7 @@ import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.gateway.storage.WatchQuery;
+import io.leme.gateway.storage.WritePrecondition;
 import io.leme.gateway.storage.format.NewValue;
 import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.gateway.storage.format.StorageFormat;
@@ -59,7 +59,7 @@ public final class KeyObjectStore implements ObjectStore {
             KeySpace keys,
             StoredType type,
             ObjectValues values,
-            @Nullable CreatePrecondition precondition,
+            @Nullable WritePrecondition precondition,
             LongSupplier nanoTime) {
         this.keys = keys;
         this.nanoTime = nanoTime;
@@ -169,8 +169,13 @@ public final class KeyObjectStore implements ObjectStore {
     }
 
     @Override
-    public ObjectStore withPrecondition(CreatePrecondition precondition) {
+    public ObjectStore withPrecondition(WritePrecondition precondition) {
         return new KeyObjectStore(keys, type, values, precondition, nanoTime);
+    }
+
+    @Override
+    public void confirmDefinition() {
+        creation.confirmDefinition();
     }
 
     @Override

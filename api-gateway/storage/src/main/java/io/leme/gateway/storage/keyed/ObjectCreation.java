@@ -1,25 +1,26 @@
 package io.leme.gateway.storage.keyed;
 
-import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.storage.WritePrecondition;
 import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.status.ApiErrors;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the keys of new objects, under the precondition of their type if it has one.
+/// Writes the keys of objects, under the precondition of their type if it has one.
 ///
-/// @param precondition null if objects can always be created
+/// @param precondition null if objects can always be written
 record ObjectCreation(
         KeySpace keys,
         StoredType type,
         StorageErrors errors,
         ObjectValues values,
-        @Nullable CreatePrecondition precondition) {
-    /// Attempts before the create fails, because the definition changes all the time.
+        @Nullable WritePrecondition precondition) {
+    /// Attempts before a write fails, because the definition changes all the time.
     private static final int MAX_ATTEMPTS = 64;
 
     /// Writes a new object, if there is none of that name and all guards hold.
@@ -30,7 +31,7 @@ record ObjectCreation(
     KeySpace.Attempt put(
             String operation, NamespacedName name, byte[] value, List<WriteGuard> guards) {
         String key = type.keyPrefix() + name.path();
-        CreatePrecondition required = precondition;
+        WritePrecondition required = precondition;
         if (required == null) {
             return errors.call(operation, () -> keys.put(key, value, 0, guards));
         }
@@ -58,5 +59,38 @@ record ObjectCreation(
             }
         }
         throw ApiErrors.serverTimeout(type.resource(), operation);
+    }
+
+    /// Replaces an object, if it has the expected version and all guards hold.
+    KeySpace.Attempt replace(
+            NamespacedName name, byte[] value, long expected, List<WriteGuard> guards) {
+        String key = type.keyPrefix() + name.path();
+        WritePrecondition required = precondition;
+        if (required == null) {
+            return errors.call("update", () -> keys.put(key, value, expected, guards));
+        }
+        long version = required.resourceVersion();
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            List<WriteGuard> all = new ArrayList<>(guards);
+            all.add(WriteGuard.unchanged(type.definitionKey(), version));
+            KeySpace.Attempt result =
+                    errors.call("update", () -> keys.put(key, value, expected, all));
+            boolean byGuard =
+                    result instanceof KeySpace.Attempt.Lost(Optional<KeySpace.Entry> current)
+                            && current.filter(each -> each.modRevision() == expected).isPresent();
+            long newest = byGuard ? required.confirm() : version;
+            if (newest == version) {
+                return result;
+            }
+            version = newest;
+        }
+        throw ApiErrors.serverTimeout(type.resource(), "update");
+    }
+
+    /// Checks the precondition for a decision that writes nothing.
+    void confirmDefinition() {
+        if (precondition != null) {
+            var _ = precondition.confirm();
+        }
     }
 }

@@ -37,7 +37,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -49,12 +52,10 @@ final class HeapStoryServer implements StoryServer, ServiceResolver {
     private final AtomicLong nanos = new AtomicLong();
     private final HeapKeySpace keys = new HeapKeySpace();
     private final ObjectStores stores = type -> new KeyObjectStore(keys, type, System::nanoTime);
+    private final MemoryBudget budget = new MemoryBudget(1 << 30, nanos::get);
     private final CachedObjectStores caches =
-            new CachedObjectStores(
-                    stores,
-                    CacheSettings.STANDARD,
-                    new MemoryBudget(1 << 30, nanos::get),
-                    nanos::get);
+            new CachedObjectStores(stores, CacheSettings.STANDARD, budget, nanos::get);
+    private final Queue<ResourceCatalog> outdated = new ConcurrentLinkedQueue<>();
     private final CustomResourceDefinitionController controller;
     private final InProcessApi api;
     private final AtomicReference<ResourceCatalog> catalog;
@@ -75,7 +76,30 @@ final class HeapStoryServer implements StoryServer, ServiceResolver {
         controller =
                 CustomResourceDefinitionController.start(
                         catalog.get(), parts, caches, this, catalog::set, Activity.STANDARD);
-        api = new InProcessApi(folder, schemas, catalog::get);
+        api =
+                new InProcessApi(
+                        folder,
+                        schemas,
+                        () -> Objects.requireNonNullElseGet(outdated.poll(), catalog::get));
+    }
+
+    ResourceCatalog catalog() {
+        return catalog.get();
+    }
+
+    /// Lets the next request see an earlier catalog, also when it looks again.
+    void lagAt(ResourceCatalog earlier) {
+        outdated.addAll(List.of(earlier, earlier, earlier));
+    }
+
+    /// The memory of the caches after another sweep.
+    long cacheBytes() {
+        caches.sweep();
+        return budget.residentBytes() + caches.historyBytes();
+    }
+
+    int storeWatches() {
+        return keys.openFeeds();
     }
 
     Resource resource(GroupVersionResource name) {

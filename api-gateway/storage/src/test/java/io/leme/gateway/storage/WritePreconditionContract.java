@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// What every object store does when its writes have a precondition or guards.
-public abstract class CreatePreconditionContract {
+public abstract class WritePreconditionContract {
     /// One of the objects is the definition of the others.
     protected static final String DEFINITION_KEY = "/registry/configmaps/default/definition";
 
@@ -70,20 +70,23 @@ public abstract class CreatePreconditionContract {
     }
 
     @Test
-    void anExistingObjectNeedsNoDefinition() {
+    void anUpdateAsksForTheDefinitionOnlyAfterAChangeOrIfItWritesNothing() {
         Known known = new Known(store().create(DEFINITION, object("definition", "v1")), true);
         store().create(NEW, object("new", ""));
-        store().delete(DEFINITION, _ -> {});
         ObjectStore guarded = store().withPrecondition(known);
+        ObjectUpdate first = _ -> new ObjectUpdate.Decision.Write(object("new", "first"));
+        ObjectUpdate second = _ -> new ObjectUpdate.Decision.Write(object("new", "second"));
 
-        UpdateOutcome outcome =
-                guarded.guaranteedUpdate(
-                        NEW, _ -> new ObjectUpdate.Decision.Write(object("new", "changed")));
+        assertThat(guarded.guaranteedUpdate(NEW, first).effect())
+                .isEqualTo(UpdateOutcome.Effect.UPDATED);
+        assertThatThrownBy(() -> guarded.guaranteedUpdate(NEW, first)).hasMessage("outdated");
+        change("v2");
+        assertThatThrownBy(() -> guarded.guaranteedUpdate(NEW, second)).hasMessage("outdated");
 
-        assertThat(outcome.effect()).isEqualTo(UpdateOutcome.Effect.UPDATED);
         assertThatThrownBy(() -> guarded.create(NEW, object("new", "")))
                 .hasMessage("configmaps \"new\" already exists");
-        assertThat(known.seen()).isEmpty();
+        assertThat(store().get(NEW, new ReadVersion.MostRecent()).orElseThrow().meta().labels())
+                .containsEntry("version", "first");
     }
 
     @Test
@@ -148,9 +151,17 @@ public abstract class CreatePreconditionContract {
 
     /// Keeps what it was asked about.
     private record Known(long resourceVersion, boolean refuses, List<String> seen)
-            implements CreatePrecondition {
+            implements WritePrecondition {
         Known(ApiObject definition, boolean refuses) {
             this(definition.resourceVersion(), refuses, new ArrayList<>());
+        }
+
+        @Override
+        public long confirm() {
+            if (refuses) {
+                throw ApiErrors.serviceUnavailable("outdated");
+            }
+            return resourceVersion;
         }
 
         @Override
