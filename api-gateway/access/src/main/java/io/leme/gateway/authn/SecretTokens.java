@@ -60,7 +60,7 @@ record SecretTokens(TokenObjects objects, InstantSource clock, boolean lookup) {
         }
         requireAccount(account, uid);
         JsonNode labels = secret.at("/metadata/labels");
-        noteUse(name, labels.path(LAST_USED).asText(""));
+        noteUse(ObjectMeta.of(secret), labels.path(LAST_USED).asText(""));
         AuditAnnotations audit = AuditAnnotations.current();
         if (!labels.path(INVALID_SINCE).asText("").isEmpty()) {
             audit.add(ANNOTATION + "-invalidated", name.name() + "/" + name.namespace());
@@ -79,7 +79,7 @@ record SecretTokens(TokenObjects objects, InstantSource clock, boolean lookup) {
 
     /// kube-controller-manager invalidates and then deletes the tokens that have not been used for
     /// a year. Another server's day may have begun already.
-    private void noteUse(NamespacedName secret, String lastUsed) {
+    private void noteUse(ObjectMeta secret, String lastUsed) {
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
         if (!lastUsed.equals(today.toString()) && !lastUsed.equals(today.plusDays(1).toString())) {
             objects.label(secret, LAST_USED, today.toString());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
@@ -21,13 +22,18 @@ final class KnownObjects implements TokenObjects {
     }
 
     @Override
-    public void label(NamespacedName secret, String key, String value) {
-        objects.get(key("secrets", secret)).withObject("/metadata/labels").put(key, value);
+    public void label(ObjectMeta secret, String key, String value) {
+        objects.get(key("secrets", NamespacedName.of(secret)))
+                .withObject("/metadata/labels")
+                .put(key, value);
     }
 
     KnownObjects add(String resource, NamespacedName name, String uid) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
-        object.putObject("metadata").put("name", name.name()).put("uid", uid);
+        object.putObject("metadata")
+                .put("namespace", name.namespace())
+                .put("name", name.name())
+                .put("uid", uid);
         objects.put(key(resource, name), object);
         return this;
     }

@@ -88,13 +88,13 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         }
     }
 
-    /// The cache lacks a namespace that was created a moment ago, and shows one as active that was
-    /// deleted a moment ago.
+    /// Only the store is a reason to refuse: the cache lacks a namespace that was created a moment
+    /// ago, or has its terminating predecessor. It also shows one as active that was just deleted.
     private Optional<ObjectNode> find(String name) {
         Instant until = deletions.get(name);
         boolean deleted = until != null && clock.instant().isBefore(until);
         return cached.apply(name)
-                .filter(found -> !deleted || ObjectMeta.of(found).isTerminating())
+                .filter(found -> !deleted && !ObjectMeta.of(found).isTerminating())
                 .or(() -> stored.apply(name));
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -13,10 +14,13 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiStatus;
+import io.leme.machinery.meta.status.StatusDetails;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +29,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /// A resource of an aggregated API server, as discovery shows it. Requests of clients are
-/// forwarded; its verbs serve only to empty a namespace, and take no options.
+/// forwarded; its verbs serve only to empty a namespace, and take no options but a uid.
 ///
 /// @param openApi `paths` and `definitions` of its group and version in OpenAPI 2; empty if the
 ///   server has none; not to be changed
@@ -50,25 +54,19 @@ public record RemoteResource(ResourceDefinition definition, RemoteClient client,
         return new ResourceList(version, definition.listKind(), 0, "", OptionalLong.empty(), items);
     }
 
-    /// Deletes all objects, or those of the first page if the server deletes only one at a time.
+    /// Deletes in the background.
     @Override
-    public ResourceList deleteCollection(
-            RequestContext context,
-            String namespace,
-            ListOptions selection,
-            ApiDeleteOptions options) {
-        if (!options.equals(ApiDeleteOptions.BACKGROUND)) {
-            return Resource.super.deleteCollection(context, namespace, selection, options);
-        }
-        ResourceList before = list(namespace, selection);
-        if (definition.verbs().contains("deletecollection")) {
-            send("DELETE", namespace, BACKGROUND);
-        } else {
-            for (ApiObject each : before.items()) {
-                send("DELETE", namespace, segment(each.meta().name()) + BACKGROUND);
-            }
-        }
-        return before;
+    public DeleteResult delete(
+            RequestContext context, NamespacedName name, ApiDeleteOptions options) {
+        String uid =
+                options.preconditions()
+                        .uid()
+                        .map(each -> "&uid=" + HttpUrl.escaped(each, "-._*"))
+                        .orElse("");
+        send("DELETE", name.namespace(), segment(name.name()) + BACKGROUND + uid);
+        return new DeleteResult.Gone(
+                ApiStatus.success(
+                        StatusDetails.of(definition.resource().groupResource(), name.name())));
     }
 
     /// @return the response; empty if what was asked for does not exist

@@ -144,7 +144,12 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
             statuses.edit(
                     APIS,
                     new NamespacedName("", api.name()),
-                    object -> availability.writeTo(object, clock.instant()));
+                    object -> {
+                        // The object may name another server by now.
+                        if (RemoteApi.of(object).equals(Optional.of(api))) {
+                            availability.writeTo(object, clock.instant());
+                        }
+                    });
         } catch (ApiException failure) {
             LOG.warn(
                     "Can't update the status of APIService {}: {}",

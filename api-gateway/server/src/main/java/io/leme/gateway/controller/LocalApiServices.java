@@ -1,5 +1,6 @@
 package io.leme.gateway.controller;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.IdempotentCreator;
 import io.leme.gateway.kind.SystemObjectsBootstrap;
@@ -7,6 +8,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
+import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -155,6 +157,12 @@ public final class LocalApiServices implements AutoCloseable {
         missing.forEach(each -> ensuring.ensure(RESOURCE, "", object(each)));
         boolean done = true;
         for (ApiObject each : left.values()) {
+            JsonNode spec = each.tree().path("spec");
+            var api = new GroupVersion(spec.path("group").asText(), spec.path("version").asText());
+            if (new UnservedKinds(served).isDefined(api)) {
+                // Another gateway is ahead of this one.
+                continue;
+            }
             // An add-on may be applied over the object meanwhile.
             ApiDeleteOptions unchanged = ApiDeleteOptions.DEFAULT.at(each.resourceVersion());
             done &= ControllerWrites.delete(apis, RequestContext.GATEWAY, each.name(), unchanged);

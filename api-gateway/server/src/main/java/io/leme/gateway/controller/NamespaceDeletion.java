@@ -4,16 +4,18 @@ import static io.leme.gateway.controller.NamespaceReconciler.CONTROLLER;
 
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.IndependentSteps;
 import io.leme.machinery.workqueue.ParallelRequests;
 import java.util.List;
@@ -25,6 +27,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One attempt to delete the content of a terminating namespace.
+///
+/// Another gateway or a user may finalize the namespace at any moment, and its name may be used
+/// again. Listed objects belong to it only if it is still there after the list, and each is deleted
+/// by its uid.
 record NamespaceDeletion(
         ApiObject namespace,
         Resource namespaces,
@@ -77,27 +83,27 @@ record NamespaceDeletion(
                 List.copyOf(byName.values()),
                 versions -> {
                     for (Resource resource : versions) {
-                        if (!deleteCollection(resource, remains)) {
+                        if (!deleteInTurn(resource, remains)) {
                             // The kind's failure is noted already.
-                            new IndependentSteps().run(() -> deleteEach(resource));
+                            new IndependentSteps().run(() -> deleteInParallel(resource));
                         }
                     }
                 });
     }
 
     /// @return false if it has stopped at an object that can't be read or deleted
-    private boolean deleteCollection(Resource resource, NamespaceConditionUpdater remains) {
-        requireSameNamespace();
+    private boolean deleteInTurn(Resource resource, NamespaceConditionUpdater remains) {
         GroupResource kind = resource.definition().resource().groupResource();
         try {
-            ResourceList found =
-                    resource.deleteCollection(
-                            CONTROLLER, name(), ListOptions.ALL, ApiDeleteOptions.BACKGROUND);
-            if (!found.items().isEmpty()) {
+            List<ApiObject> objects = resource.list(name(), ListOptions.ALL).items();
+            if (!objects.isEmpty()) {
+                requireSameNamespace();
+                objects.forEach(each -> delete(resource, each));
                 remains.add(kind, resource.list(name(), ListOptions.ALL).items());
             }
             return true;
         } catch (ApiException failure) {
+            requireSameNamespace();
             LOG.info(
                     "Namespace {} still contains {}: {}", name(), kind, failure.status().message());
             remains.addFailure(failure.status().message());
@@ -105,25 +111,28 @@ record NamespaceDeletion(
         }
     }
 
-    private void deleteEach(Resource resource) {
+    private void deleteInParallel(Resource resource) {
         List<ApiObject> objects = resource.listReadable(name(), ListOptions.ALL).items();
         requireSameNamespace();
-        ParallelRequests.send(
-                objects,
-                each -> {
-                    var same =
-                            new ApiDeleteOptions(
-                                    false,
-                                    each.meta().uid(),
-                                    "",
-                                    Optional.empty(),
-                                    Optional.of(PropagationPolicy.BACKGROUND));
-                    resource.delete(CONTROLLER, each.name(), same);
-                });
+        ParallelRequests.send(objects, each -> delete(resource, each));
     }
 
-    /// Another gateway or a user may have finalized the namespace, and its name may be in use
-    /// again.
+    private void delete(Resource resource, ApiObject object) {
+        ObjectMeta meta = object.meta();
+        var same =
+                new ApiDeleteOptions(
+                        false,
+                        meta.uid(),
+                        "",
+                        Optional.empty(),
+                        Optional.of(PropagationPolicy.BACKGROUND));
+        try {
+            resource.delete(CONTROLLER, new NamespacedName(name(), meta.name()), same);
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND);
+        }
+    }
+
     private void requireSameNamespace() {
         if (!namespaces.get(namespace.name(), "").meta().uid().equals(namespace.meta().uid())) {
             throw ApiErrors.notFound(namespaces.definition().resource().groupResource(), name());

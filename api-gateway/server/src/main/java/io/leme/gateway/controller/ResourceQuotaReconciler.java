@@ -1,5 +1,6 @@
 package io.leme.gateway.controller;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.plugin.QuotaUsageCounter;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
@@ -8,6 +9,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.GroupResource;
@@ -143,8 +145,33 @@ final class ResourceQuotaReconciler {
             return cached;
         }
         QuotaUsageCounter consistent = counter(quota);
-        complete.set(addAll(namespace, ListOptions.ALL, consistent));
+        ResourceCatalog before = catalogs.get();
+        boolean listed = addAll(namespace, ListOptions.ALL, consistent);
+        complete.set(skipUnserved(quota, before, consistent) && listed);
         return consistent;
+    }
+
+    /// A custom kind that this gateway does not serve yet may have objects all the same.
+    ///
+    /// @return whether there is no such kind
+    private static boolean skipUnserved(
+            ObjectNode quota, ResourceCatalog catalog, QuotaUsageCounter count) {
+        boolean none = true;
+        for (Map.Entry<String, JsonNode> limit : quota.at("/spec/hard").properties()) {
+            String[] name = limit.getKey().split("[/.]", 3);
+            if (name.length == 3 && name[0].equals("count")) {
+                var resource = new GroupResource(name[2], name[1]);
+                try {
+                    new UnservedKinds(catalog).requireAbsent(resource);
+                } catch (ApiException unserved) {
+                    if (!count.skip(resource)) {
+                        throw unserved;
+                    }
+                    none = false;
+                }
+            }
+        }
+        return none;
     }
 
     private QuotaUsageCounter counter(ObjectNode quota) {

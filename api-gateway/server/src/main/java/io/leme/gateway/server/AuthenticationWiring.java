@@ -31,6 +31,7 @@ import io.leme.gateway.webhook.ReviewCache;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
@@ -202,13 +203,17 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         }
 
         @Override
-        public void label(NamespacedName secret, String key, String value) {
+        public void label(ObjectMeta seen, String key, String value) {
             if (!writes) {
                 return;
             }
+            NamespacedName secret = NamespacedName.of(seen);
             ObjectPatch patch =
-                    ObjectPatch.editing(
-                            copy -> copy.withObject("/metadata/labels").put(key, value));
+                    ObjectPatch.editing(copy -> {
+                        if (ObjectMeta.of(copy).uid().equals(seen.uid())) {
+                            copy.withObject("/metadata/labels").put(key, value);
+                        }
+                    });
             try {
                 objects.catalog()
                         .get()

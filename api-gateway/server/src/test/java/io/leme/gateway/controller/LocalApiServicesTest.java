@@ -84,6 +84,30 @@ class LocalApiServicesTest extends EngineFixture {
         assertThat(present()).contains("v1.own.example");
     }
 
+    @Test
+    void theApiServiceOfADefinitionThatIsNotServedYetStays() {
+        LaggingDefinitions.establishBoats(catalog);
+        String api =
+                """
+                {'metadata':{'name':'v1.%1$s',
+                   'labels':{'kube-aggregator.kubernetes.io/automanaged':'true'}},
+                 'spec':{'group':'%1$s','version':'v1',
+                   'groupPriorityMinimum':1,'versionPriority':1}}
+                """;
+        createIn(apis, "", api.formatted("a.example"));
+        createIn(apis, "", api.formatted("left.example"));
+
+        try (var services = LocalApiServices.start(catalog)) {
+            services.follow(() -> catalog);
+            assertEventually(() -> assertThat(present()).doesNotContain("v1.left.example"));
+            // The one worker takes this up after it has ended that round.
+            var _ = GatewayWrites.delete(apis, name("", "v1.apps"));
+            assertEventually(() -> assertThat(present()).contains("v1.apps"));
+        }
+
+        assertThat(present()).contains("v1.a.example");
+    }
+
     private List<String> present() {
         return names(apis.list("", ListOptions.ALL));
     }

@@ -113,4 +113,22 @@ class NamespaceDeletionTest extends FailingAdmissionFixture {
         assertRefused(404, "namespaces \"team\" not found", late::deleteContent);
         assertThat(left(configMaps)).containsExactly("new");
     }
+
+    @Test
+    void anAttemptThatIsOvertakenLeavesNewObjectsOfTheSameNamesAlone() {
+        var other = new NamespaceReconciler(() -> catalog, settings, () -> NOW);
+        var first = new AtomicBoolean(true);
+        admitWith(request -> {
+            if (request.name().equals("a") && first.getAndSet(false)) {
+                assertThat(other.reconcileTerminating("team")).isTrue();
+                createIn(namespaces, "", TEAM);
+                createIn(configMaps, "team", "{'metadata':{'name':'a'}}");
+                createIn(configMaps, "team", "{'metadata':{'name':'b'}}");
+            }
+        });
+
+        assertThat(reconciler.reconcileTerminating("team")).isTrue();
+
+        assertThat(left(configMaps)).containsExactly("a", "b");
+    }
 }

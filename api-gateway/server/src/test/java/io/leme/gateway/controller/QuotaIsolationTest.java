@@ -1,6 +1,7 @@
 package io.leme.gateway.controller;
 
 import static io.leme.fixtures.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
@@ -35,5 +36,21 @@ class QuotaIsolationTest extends FailingAdmissionFixture {
         } finally {
             answer.complete(true);
         }
+    }
+
+    @Test
+    void theUsageOfAKindThatIsNotServedYetIsNotLowered() {
+        LaggingDefinitions.establishBoats(catalog);
+        Resource quotas = resource("", "resourcequotas");
+        String boats = "{'count/boats.a.example':'1'}";
+        ApiObject quota = create(quotas, "{'metadata':{'name':'q'},'spec':{'hard':" + boats + "}}");
+        mergePatch(quotas, quota.name(), "status", "{'status':{'used':" + boats + "}}");
+        var reconciler =
+                new ResourceQuotaReconciler(() -> catalog, new QuotaFences(stores), () -> NOW);
+
+        reconciler.recalculate("default");
+        reconciler.recalculate("default");
+
+        assertThat(quotas.get(quota.name(), "").tree().at("/status/used")).isEqualTo(tree(boats));
     }
 }

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.controller.AuthorityBundle;
 import io.leme.gateway.controller.NamespaceController;
 import io.leme.gateway.controller.NamespaceControllerSettings;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -15,7 +14,6 @@ import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.pki.PemFiles;
@@ -214,11 +212,7 @@ class NamespacesTest extends EngineFixture {
     private record Endless(ResourceDefinition definition, CountDownLatch begun)
             implements Resource {
         @Override
-        public ResourceList deleteCollection(
-                RequestContext context,
-                String namespace,
-                ListOptions selection,
-                ApiDeleteOptions options) {
+        public ResourceList list(String namespace, ListOptions options) {
             begun.countDown();
             try {
                 new CountDownLatch(1).await();

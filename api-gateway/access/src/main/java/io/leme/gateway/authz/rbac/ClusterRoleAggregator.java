@@ -136,7 +136,7 @@ public final class ClusterRoleAggregator implements AutoCloseable {
             JsonNode present = role.path("rules");
             boolean bothEmpty = rules.isEmpty() && present.isEmpty();
             if (!bothEmpty && !rules.equals(present)) {
-                write(name, ObjectMeta.of(role).uid(), rules);
+                write(name, ObjectMeta.of(role), rules);
             }
         }
 
@@ -153,13 +153,17 @@ public final class ClusterRoleAggregator implements AutoCloseable {
             return JsonNodeFactory.instance.arrayNode().addAll(rules);
         }
 
-        /// The uid keeps the apply from creating a role that was deleted meanwhile.
-        private void write(NamespacedName name, String uid, ArrayNode rules) {
+        /// The uid keeps the apply from creating a role that was deleted meanwhile, and the version
+        /// keeps a gateway that lags from bringing back rules that another has withdrawn.
+        private void write(NamespacedName name, ObjectMeta seen, ArrayNode rules) {
             ObjectNode role =
                     rules.objectNode()
                             .put("apiVersion", RbacResources.GROUP + "/v1")
                             .put("kind", "ClusterRole");
-            role.putObject("metadata").put("name", name.name()).put("uid", uid);
+            role.putObject("metadata")
+                    .put("name", name.name())
+                    .put("uid", seen.uid())
+                    .put("resourceVersion", seen.resourceVersion());
             role.set("rules", rules.deepCopy());
             var options =
                     new WriteOptions(

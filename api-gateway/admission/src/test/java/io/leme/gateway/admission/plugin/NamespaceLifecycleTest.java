@@ -52,6 +52,15 @@ class NamespaceLifecycleTest {
     }
 
     @Test
+    void aNamespaceThatWasMadeAgainIsNotTakenForItsCachedPredecessor() {
+        cache.put("n", tree("{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
+        namespaces.put("n", tree("{}"));
+
+        assertThatCode(() -> plugin.validate(AdmissionRequests.create("pods", "{}")))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
     void nothingIsCreatedInANamespaceThatDoesNotExist() {
         assertThatThrownBy(() -> plugin.validate(AdmissionRequests.create("pods", "{}")))
                 .hasMessage("namespaces \"n\" not found");

@@ -4,14 +4,22 @@ import static io.leme.fixtures.Eventually.eventually;
 import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authn.ServiceAccountTokens;
+import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.Features;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -223,6 +231,55 @@ class BootstrapRolesTest {
 
             cluster.refused.clear();
             eventually(() -> cluster.get("ClusterRole", "a").path("rules").isEmpty());
+        }
+    }
+
+    @Test
+    void anAggregatorThatLagsBringsNoWithdrawnRuleBack() {
+        cluster.create(
+                """
+                {'kind':'ClusterRole','metadata':{'name':'part','labels':{'a':'b'}},
+                 'rules':[{'apiGroups':[''],'resources':['secrets'],'verbs':['get']}]}
+                """);
+        cluster.create(
+                """
+                {'kind':'ClusterRole','metadata':{'name':'all'},
+                 'aggregationRule':{'clusterRoleSelectors':[{'matchLabels':{'a':'b'}}]}}
+                """);
+        Resource roles = cluster.resource("ClusterRole");
+        var afterWrite = new CompletableFuture<ObjectNode>();
+        var overtaken =
+                new Resource() {
+                    @Override
+                    public ResourceDefinition definition() {
+                        return roles.definition();
+                    }
+
+                    @Override
+                    public ObjectWatch watch(String namespace, ListOptions options) {
+                        return roles.watch(namespace, options);
+                    }
+
+                    @Override
+                    public Written apply(
+                            RequestContext context,
+                            NamespacedName name,
+                            String subresource,
+                            ObjectNode role,
+                            WriteOptions options) {
+                        cluster.set("ClusterRole", "part", "/rules", "{'value':[]}");
+                        cluster.set(
+                                "ClusterRole", "all", "/metadata/labels", "{'value':{'c':'d'}}");
+                        try {
+                            return roles.apply(context, name, subresource, role, options);
+                        } finally {
+                            afterWrite.complete(cluster.get("ClusterRole", "all"));
+                        }
+                    }
+                };
+
+        try (var _ = new ClusterRoleAggregator(overtaken, Duration.ofMillis(50))) {
+            assertThat(afterWrite.join().path("rules")).isEmpty();
         }
     }
 

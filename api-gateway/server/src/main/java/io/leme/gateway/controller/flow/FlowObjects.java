@@ -46,24 +46,38 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
                 .collect(Collectors.toMap(each -> each.name().name(), ApiObject::tree));
     }
 
-    /// Sets the condition `Dangling` of a schema, unless it is up to date.
+    /// Sets the condition `Dangling` of a schema, unless it is up to date or the schema has
+    /// changed.
+    ///
+    /// @param levelNames may be outdated, so they only tell whether to ask the store
     void reportLevel(ObjectNode schema, Set<String> levelNames) {
         String level = schema.at("/spec/priorityLevelConfiguration/name").asText();
-        boolean found = levelNames.contains(level);
-        String message =
-                "This FlowSchema references the PriorityLevelConfiguration object named \"%s\" %s"
-                        .formatted(level, found ? "and it exists" : "but there is no such object");
-        if (Condition.find(schema.path("status"), DANGLING).message().equals(message)) {
+        String reported = Condition.find(schema.path("status"), DANGLING).message();
+        if (reported.equals(message(level, levelNames.contains(level)))) {
             return;
         }
-        NamespacedName name = NamespacedName.of(ObjectMeta.of(schema));
+        boolean found = !read(levels, ListOptions.ALL.named(level)).isEmpty();
+        String message = message(level, found);
+        if (reported.equals(message)) {
+            return;
+        }
+        ObjectMeta meta = ObjectMeta.of(schema);
         ObjectNode applied = schema.deepCopy().retain("kind", "apiVersion");
-        applied.putObject("metadata").put("name", name.name());
+        applied.putObject("metadata")
+                .put("name", meta.name())
+                .put("resourceVersion", meta.resourceVersion());
         ObjectNode dangling = Condition.of(DANGLING, !found, found ? "Found" : "NotFound", message);
         Condition.set(applied.putObject("status"), dangling, clock.instant());
-        ignoring(
-                StatusReason.NOT_FOUND,
-                () -> schemas.apply(CONTEXT, name, "status", applied, CONSUMER));
+        try {
+            schemas.apply(CONTEXT, NamespacedName.of(meta), "status", applied, CONSUMER);
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
+        }
+    }
+
+    private static String message(String level, boolean found) {
+        return "This FlowSchema references the PriorityLevelConfiguration object named \"%s\" %s"
+                .formatted(level, found ? "and it exists" : "but there is no such object");
     }
 
     private static void ensure(Resource resource, List<ObjectNode> standard) {
@@ -72,9 +86,11 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
             NamespacedName name = NamespacedName.of(ObjectMeta.of(wanted));
             ObjectNode present = stored.get(name.name());
             if (present == null) {
-                ignoring(
-                        StatusReason.ALREADY_EXISTS,
-                        () -> resource.create(CONTEXT, "", wanted, PRODUCER));
+                try {
+                    resource.create(CONTEXT, "", wanted, PRODUCER);
+                } catch (ApiException failure) {
+                    failure.throwUnless(StatusReason.ALREADY_EXISTS);
+                }
             } else if (!StandardFlows.updated(present, wanted).equals(present)) {
                 resource.patch(
                         CONTEXT,
@@ -83,14 +99,6 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
                         current -> StandardFlows.updated(current, wanted),
                         PRODUCER);
             }
-        }
-    }
-
-    private static void ignoring(StatusReason reason, Runnable write) {
-        try {
-            write.run();
-        } catch (ApiException failure) {
-            failure.throwUnless(reason);
         }
     }
 }

@@ -210,8 +210,8 @@ public final class GarbageCollector implements AutoCloseable {
         return node.terminating() || deleteUnlessOwned(node);
     }
 
-    /// Lets an owner go when no dependent blocks it. Orphaning does not rely on the graph, because
-    /// a dependent that a watch reports late would be deleted.
+    /// Lets an owner go when no dependent blocks it. The graph is no evidence of that, because a
+    /// watch may report a dependent late.
     private boolean release(OwnerGraphNode owner) {
         if (isBlocked(owner)) {
             return true;
@@ -221,8 +221,7 @@ public final class GarbageCollector implements AutoCloseable {
         }
         // A value that has become readable may have an old revision.
         boolean wasDelayed = delayed.contains(owner.uid());
-        if ((wasDelayed || owner.isOrphaning())
-                && client.isBlocked(owner, wasDelayed ? Map.of() : revisions())) {
+        if (client.isBlocked(owner, wasDelayed ? Map.of() : revisions())) {
             return false;
         }
         // Both are asked again, because they may have changed meanwhile.

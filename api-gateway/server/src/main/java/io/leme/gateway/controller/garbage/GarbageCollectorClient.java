@@ -187,14 +187,15 @@ final class GarbageCollectorClient {
         var name = new NamespacedName(namespaced ? dependent.name().namespace() : "", owner.name());
         try {
             OwnerGraphNode found = OwnerGraphNode.of(resource, resource.get(name, ""));
-            if (!found.uid().equals(owner.uid())) {
-                return OwnerState.ABSENT;
+            if (found.uid().equals(owner.uid())) {
+                return found.isForegroundDeleting() ? OwnerState.WAITING : OwnerState.PRESENT;
             }
-            return found.isForegroundDeleting() ? OwnerState.WAITING : OwnerState.PRESENT;
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
-            return OwnerState.ABSENT;
         }
+        // The kind may have been defined again, with another scope or plural.
+        resource.confirmDefinition();
+        return OwnerState.ABSENT;
     }
 
     private boolean isWithdrawnKindOf(OwnerGraphNode.Owner owner, Resource resource) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -114,6 +115,16 @@ class FlowConfigControllerTest extends EngineFixture {
 
         assertThat(schemaOf(VERSION, "a", "system:nodes")).isEqualTo("global-default");
         assertThat(keys.revision()).isEqualTo(revision);
+    }
+
+    @Test
+    void aLevelThatTheCacheLacksIsNotReportedAsMissing() {
+        var objects = new FlowObjects(flowSchemas, levels, InstantSource.system());
+        objects.ensureStandard();
+
+        objects.reportLevel(schema("probes"), Set.of());
+
+        assertThat(schema("probes").at("/status/conditions/0/reason").asText()).isEqualTo("Found");
     }
 
     private void startController(boolean writes) throws InterruptedException {

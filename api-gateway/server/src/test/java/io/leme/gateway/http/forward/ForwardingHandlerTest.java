@@ -124,9 +124,8 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"deletecollection, 0, ''", "watch, 0, /one", "deletecollection, 1, ''"})
-    void aDeletedNamespaceIsEmptiedOnTheServer(String verb, int failures, String target)
-            throws Exception {
+    @CsvSource({"deletecollection, 0", "watch, 0", "deletecollection, 1"})
+    void aDeletedNamespaceIsEmptiedOnTheServer(String verb, int failures) throws Exception {
         String boats = "/apis/a.example/v1/namespaces/port/boats";
         List<String> deleted = new CopyOnWriteArrayList<>();
         var requests = new AtomicInteger();
@@ -135,12 +134,14 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
                 each -> {
                     boolean fails = requests.getAndIncrement() < failures;
                     if (!fails && each.getRequestMethod().equals("DELETE")) {
-                        deleted.add(each.getRequestURI().getPath());
+                        deleted.add(each.getRequestURI().toString());
                     }
                     answer(
                             each,
                             fails ? 500 : 200,
-                            deleted.isEmpty() ? "{'items':[{'metadata':{'name':'one'}}]}" : "{}");
+                            deleted.isEmpty()
+                                    ? "{'items':[{'metadata':{'name':'one','uid':'u'}}]}"
+                                    : "{}");
                 });
         resourceList = LIST.replace("'list'", "'list','delete','" + verb + "'");
         awaitAvailable();
@@ -155,7 +156,7 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
             assertEventually(() ->
                     assertThat(names(namespaces.list("", ListOptions.ALL))).doesNotContain("port"));
         }
-        assertThat(deleted).containsExactly(boats + target);
+        assertThat(deleted).containsExactly(boats + "/one?propagationPolicy=Background&uid=u");
     }
 
     @Test
