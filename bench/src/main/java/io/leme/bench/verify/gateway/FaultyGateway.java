@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,6 +25,7 @@ public final class FaultyGateway implements AutoCloseable {
     private final List<Link> links = new ArrayList<>();
     private final LocalApiServer server;
     private boolean claimed;
+    private Duration lag = Duration.ZERO;
 
     /// Starts the gateway, and returns before it is ready.
     ///
@@ -58,6 +60,20 @@ public final class FaultyGateway implements AutoCloseable {
     /// One for each member, in their order.
     public List<Link> links() {
         return List.copyOf(links);
+    }
+
+    /// Sets the delay that its links have without a fault.
+    void setLag(Duration lag) {
+        this.lag = lag;
+        setExtraDelay(Duration.ZERO);
+    }
+
+    Duration lag() {
+        return lag;
+    }
+
+    void setExtraDelay(Duration delay) {
+        links.forEach(link -> link.setDelay(lag.plus(delay)));
     }
 
     /// Closes its connections to the store.

@@ -73,10 +73,10 @@ record GatewayFaults(List<FaultyGateway> gateways) {
     }
 
     private static Fault delay(FaultyGateway victim, Duration delay) {
-        victim.links().forEach(link -> link.setDelay(delay));
+        victim.setExtraDelay(delay);
         return Fault.of(
                 victim + " by " + delay.toMillis() + " ms",
-                () -> victim.links().forEach(link -> link.setDelay(Duration.ZERO)));
+                () -> victim.setExtraDelay(Duration.ZERO));
     }
 
     private static Fault resetConnections(FaultyGateway victim) {

@@ -28,7 +28,7 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// A round on two gateways and three members.
+/// A round on two gateways and three members. The second gateway lags throughout.
 ///
 /// @param javaOptions of all servers
 /// @param rate the most requests for objects in a second, and also for keys
@@ -41,6 +41,8 @@ public record GatewayRound(
         Duration bound)
         implements FaultCampaign.Round {
     private static final int MEMBERS = 3;
+    private static final double LEAST_LAG_MILLIS = 10;
+    private static final double MOST_LAG_MILLIS = 200;
 
     private record Tokens(String administrator, String tenant) {}
 
@@ -71,11 +73,12 @@ public record GatewayRound(
                             recording,
                             keys);
 
-            try (var traffic =
+            var traffic =
                     new GatewayTraffic(
                             connect(gateways, tokens, recording, closer),
                             recording,
-                            random.split())) {
+                            random.split());
+            try (traffic) {
                 traffic.prepare(bound);
                 keys.start(rate, bound, random.split());
                 keys.compact(cluster, changes);
@@ -90,7 +93,7 @@ public record GatewayRound(
             return List.of(
                     recording.report(
                             seed,
-                            describe(history, keys),
+                            describe(history, keys, traffic, gateways.getLast()),
                             () ->
                                     Stream.concat(
                                                     GatewayAnomaly.injectAll(history, random)
@@ -143,6 +146,11 @@ public record GatewayRound(
             throws IOException, InterruptedException {
         List<FaultType> types = new ArrayList<>(system.faults().types(memberFaults));
         types.addAll(new GatewayFaults(system.gateways()).types(gatewayFaults));
+        // Short lags are drawn more often, because they leave more requests to collide.
+        double millis =
+                LEAST_LAG_MILLIS
+                        * Math.pow(MOST_LAG_MILLIS / LEAST_LAG_MILLIS, random.nextDouble());
+        system.gateways().getLast().setLag(Duration.ofMillis((long) millis));
         traffic.start(rate);
         if (new FaultSchedule(types, system, bound, random, system.recording())
                 .run(duration, false)) {
@@ -152,14 +160,21 @@ public record GatewayRound(
     }
 
     /// Includes the amount of data that the checks covered.
-    private static String describe(GatewayHistory history, KeyTraffic keys) {
+    private static String describe(
+            GatewayHistory history,
+            KeyTraffic keys,
+            GatewayTraffic traffic,
+            FaultyGateway lagging) {
         Committed stored = history.committed();
-        return "2 gateways (writes: %d config map, %d service, %d pod, %d rule; %d events; %s)"
+        return ("2 gateways (lag: %d ms; writes: %d config map, %d service, %d pod, %d rule;"
+                        + " %d recreations; %d events; %s)")
                 .formatted(
+                        lagging.lag().toMillis(),
                         stored.configMaps().size(),
                         stored.services().size(),
                         stored.pods().size(),
                         history.tightenings().size(),
+                        traffic.recreations(),
                         history.watches().stream().mapToInt(watch -> watch.events().size()).sum(),
                         keys.describe());
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
@@ -35,6 +36,7 @@ final class GatewayTraffic implements AutoCloseable {
     private final SplittableRandom random;
     private final ClientThreads threads;
     private final List<ListWatchClient> watchers = new ArrayList<>();
+    private final AtomicInteger recreations = new AtomicInteger();
 
     /// The users of one gateway.
     record Callers(GatewayCaller administrator, GatewayCaller tenant) {}
@@ -99,6 +101,15 @@ final class GatewayTraffic implements AutoCloseable {
             watchers.add(new ListWatchClient(all, recording, random.split()));
             repeat(pause, watchers.getLast()::step);
         }
+        var recreation =
+                new RecreationClient(all.getFirst(), all.getLast(), recording, recreations);
+        threads.repeat(recreation::recreateNamespace);
+        threads.repeat(recreation::recreateDefinition);
+    }
+
+    /// The number of namespaces and definitions that were filled and checked.
+    int recreations() {
+        return recreations.get();
     }
 
     private void startClientsOf(Callers gateway, Duration pause) {

@@ -1,0 +1,147 @@
+package io.leme.bench.verify.gateway;
+
+import io.leme.machinery.clock.WaitLimit;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// Deletes a namespace and a definition, and makes each again as soon as it is gone, with objects
+/// of the same names. None of these may vanish, or lose a field that was defined before its create.
+///
+/// Threads: one for the namespace, and one for the definition.
+///
+/// @param near calls the gateway that does not lag
+/// @param far calls the one that does
+/// @param checked counts the namespaces and definitions whose objects were checked
+record RecreationClient(
+        GatewayCaller near, GatewayCaller far, GatewayRecording recording, AtomicInteger checked) {
+    private static final String CHECK = "recreation";
+    private static final String NAMESPACES = "/api/v1/namespaces";
+    private static final String NAMESPACE = NAMESPACES + "/again";
+    private static final String DEFINITIONS =
+            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+    private static final String DEFINITION = DEFINITIONS + "/boats.verify.example";
+    private static final String BOATS = "/apis/verify.example/v1/boats";
+    private static final int SECRETS = 100;
+    private static final int FIELDS = 3;
+
+    /// The time that a lagging gateway gets to do harm.
+    private static final Duration EXPOSURE = Duration.ofSeconds(2);
+
+    private static final Duration POLL = Duration.ofMillis(50);
+    private static final Duration LONGEST_DELETION = Duration.ofSeconds(30);
+
+    void recreateNamespace() throws InterruptedException {
+        near.send("POST", NAMESPACES, "{'metadata':{'name':'again'}}");
+        ApiAnswer namespace = near.get(NAMESPACE);
+        Set<String> created = new HashSet<>();
+        // Against the order of a deletion, so that the two meet.
+        for (int i = SECRETS; i > 0 && isLive(namespace); i--) {
+            ApiAnswer answer =
+                    near.send(
+                            "POST",
+                            NAMESPACE + "/secrets",
+                            "{'metadata':{'name':'s%03d'}}".formatted(i));
+            if (answer.succeeded()) {
+                created.add(uid(answer));
+            }
+        }
+        checkAndDelete(NAMESPACE, uid(namespace), NAMESPACE + "/secrets", created);
+    }
+
+    void recreateDefinition() throws InterruptedException {
+        near.send(
+                "POST",
+                DEFINITIONS,
+                "{'metadata':{'name':'boats.verify.example'},'spec':{'group':'verify.example',"
+                        + "'scope':'Cluster','names':{'plural':'boats','kind':'Boat'},"
+                        + versions(0)
+                        + "}}");
+        String uid = uid(near.get(DEFINITION));
+        Set<String> created = new HashSet<>();
+        for (int field = 1; field <= FIELDS; field++) {
+            // The version keeps a patch that has timed out from undoing a later one.
+            String patch =
+                    "{'metadata':{'resourceVersion':'%d'},'spec':{%s}}"
+                            .formatted(
+                                    Math.max(1, near.get(DEFINITION).version()), versions(field));
+            if (!near.send("PATCH", DEFINITION, patch).succeeded()) {
+                continue;
+            }
+            ApiAnswer boat =
+                    far.send(
+                            "POST",
+                            BOATS,
+                            "{'apiVersion':'verify.example/v1','kind':'Boat','metadata':{'name':'b%d'},"
+                                            .formatted(field)
+                                    + "'f%d':'set'}".formatted(field));
+            if (boat.succeeded()) {
+                created.add(uid(boat));
+            }
+            if (boat.succeeded() && boat.body().isObject() && !boat.body().has("f" + field)) {
+                recording.addViolation(
+                        CHECK, "a field that was defined is dropped: " + boat.body());
+            }
+        }
+        checkAndDelete(DEFINITION, uid, BOATS, created);
+    }
+
+    private static String versions(int fields) {
+        return "'versions':[{'name':'v1','served':true,'storage':true,'schema':{'openAPIV3Schema':"
+                + IntStream.rangeClosed(0, fields)
+                        .mapToObj("'f%d':{'type':'string'}"::formatted)
+                        .collect(
+                                Collectors.joining(
+                                        ",", "{'type':'object','properties':{", "}}}}]"));
+    }
+
+    /// @param holder the path of the namespace or definition
+    /// @param created the uids of its objects
+    private void checkAndDelete(String holder, String uid, String collection, Set<String> created)
+            throws InterruptedException {
+        Thread.sleep(EXPOSURE);
+        // A response that a fault has cut short has no uid.
+        created.remove("");
+        ApiAnswer list = near.get(collection);
+        // A deletion that has timed out may have arrived meanwhile.
+        ApiAnswer after = near.get(holder);
+        if (!created.isEmpty()
+                && list.body().has("items")
+                && isLive(after)
+                && uid(after).equals(uid)) {
+            checked.incrementAndGet();
+            list.body()
+                    .path("items")
+                    .forEach(each -> created.remove(each.at("/metadata/uid").asText()));
+            if (!created.isEmpty()) {
+                recording.addViolation(
+                        CHECK,
+                        "%s has lost %d objects that nobody has deleted"
+                                .formatted(holder, created.size()));
+            }
+        }
+        if (near.send("DELETE", holder, "{'preconditions':{'uid':'%s'}}".formatted(uid))
+                .succeeded()) {
+            awaitAbsence(holder);
+        }
+    }
+
+    private void awaitAbsence(String path) throws InterruptedException {
+        var limit = new WaitLimit(LONGEST_DELETION);
+        while (near.get(path).code() != 404 && !limit.isOver()) {
+            Thread.sleep(POLL);
+        }
+    }
+
+    private static boolean isLive(ApiAnswer holder) {
+        return holder.succeeded()
+                && holder.body().at("/metadata/deletionTimestamp").isMissingNode();
+    }
+
+    private static String uid(ApiAnswer answer) {
+        return answer.body().at("/metadata/uid").asText();
+    }
+}
