@@ -10,8 +10,10 @@ import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.storage.WritePrecondition;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The objects of a custom kind in one served version. Selectors see them as clients do, and
@@ -39,6 +41,20 @@ final class CustomObjectStore extends ConvertingStore {
         this.converted = converted;
         this.codec = converted.codec();
         this.firstRevision = firstRevision;
+    }
+
+    /// A newer definition may have the hidden fields, and a client would write the object back
+    /// without them.
+    @Override
+    public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
+        Optional<ApiObject> stored = delegate.get(name, version);
+        Optional<ApiObject> served = stored.map(codec::toServed);
+        if (version instanceof ReadVersion.MostRecent
+                && !served.equals(stored)
+                && stored.filter(codec::hidesFieldsOf).isPresent()) {
+            confirmDefinition();
+        }
+        return served;
     }
 
     @Override

@@ -77,6 +77,14 @@ final class CustomResourceCodec implements VersionConversion {
         return schema;
     }
 
+    /// Whether an object has fields that the schema of its version lacks.
+    boolean hidesFieldsOf(ApiObject stored) {
+        VersionSchema schema = schemaOf(stored);
+        return schema != null
+                && !stored.isCompleteFor(schema)
+                && schema.pruning().complete(stored.copy());
+    }
+
     boolean needsWebhook(ApiObject stored) {
         return route.conversion.mayBlock() && !served.equals(schemaOf(stored));
     }

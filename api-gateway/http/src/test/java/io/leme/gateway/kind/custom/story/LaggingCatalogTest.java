@@ -57,6 +57,17 @@ class LaggingCatalogTest {
     }
 
     @Test
+    void aFieldThatAnotherGatewayHasWrittenIsRead() {
+        defineWithOneBoat();
+        ResourceCatalog before = server.catalog();
+        redefine(SMALL + ",'sail':{'type':'string'}");
+        send("PATCH", BOATS + "/one", MERGE, "{'sail':'red'}");
+        server.lagAt(before);
+
+        assertThat(send("GET", BOATS + "/one", JSON, "").body()).contains("\"sail\":\"red\"");
+    }
+
+    @Test
     void aRuleThatWasJustTightenedHolds() {
         defineWithOneBoat();
         redefine(SMALL.replace('5', '2'));
