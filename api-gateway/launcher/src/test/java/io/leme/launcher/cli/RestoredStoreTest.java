@@ -44,6 +44,7 @@ class RestoredStoreTest {
     private TestStore store;
     private ConfiguredGateway gateway;
     private LemeClient client;
+    private long lateVersion;
 
     /// The image is taken before a config map, a key and a plain key of the store are written.
     @BeforeEach
@@ -65,6 +66,13 @@ class RestoredStoreTest {
         watch("/kv/default/?watch=1", keyEvents);
         fill(store, 20);
         writeAndAwait("late");
+        lateVersion =
+                store.client()
+                        .kv()
+                        .get(utf8("/registry/configmaps/default/late"))
+                        .first()
+                        .orElseThrow()
+                        .modRevision();
         store.close();
     }
 
@@ -100,6 +108,13 @@ class RestoredStoreTest {
             assertThat(keyEvents).anyMatch(line -> line.contains("list the keys again"));
             assertThat(gateway.get("/readyz").statusCode()).isEqualTo(200);
         });
+        assertThat(
+                        gateway.get(
+                                        MAPS
+                                                + "?watch=1&timeoutSeconds=5&resourceVersion="
+                                                + lateVersion)
+                                .body())
+                .contains("\"code\":410");
         create("new");
         assertThat(gateway.get(MAPS).body())
                 .contains("\"kept\"", "\"new\"")

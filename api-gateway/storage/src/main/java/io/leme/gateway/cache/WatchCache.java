@@ -16,6 +16,7 @@ import io.leme.gateway.storage.watch.WatchedType;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,6 +44,9 @@ final class WatchCache {
     private final OpenSnapshots snapshots = new OpenSnapshots();
 
     private final OpenWatches watches;
+
+    /// The revision that the cache had when the store last went back.
+    private volatile long lostRevision;
 
     WatchCache(StoredType type, CacheSettings settings, ObjectStore below, CacheMemory memory) {
         this.below = below;
@@ -199,8 +203,11 @@ final class WatchCache {
     }
 
     /// Opens a watch for changes after a revision. As in kube-apiserver, it fails with 410 if that
-    /// is before the first list of the cache.
+    /// is before the first list of the cache. So it does for a revision that the store has lost.
     ObjectWatch watchAfter(WatchQuery query, long after) {
+        if (after <= lostRevision && after > revision() && after > below.currentRevision()) {
+            throw new ApiException(WatchSignal.Failed.OTHER_PAST);
+        }
         return read(_ -> watches.open(query, List.of(), after));
     }
 
@@ -253,6 +260,7 @@ final class WatchCache {
     void forgetRevision() {
         lock.lock();
         try {
+            lostRevision = revision();
             watches.restartAt(0);
         } finally {
             lock.unlock();

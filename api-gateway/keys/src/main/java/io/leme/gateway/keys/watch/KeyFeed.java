@@ -42,7 +42,8 @@ public final class KeyFeed implements AutoCloseable {
     /// The store ignores a request for progress while the watcher catches up.
     private static final long PROGRESS_MILLIS = 20;
 
-    /// A feed that is broken for so many sweeps fails, so that its watchers try another gateway.
+    /// A feed that is broken for so many sweeps is closed, so that its watchers try another
+    /// gateway.
     private static final int MAX_BROKEN_SWEEPS = 5;
 
     private final KeyCalls store;
@@ -175,8 +176,7 @@ public final class KeyFeed implements AutoCloseable {
         synchronized (this) {
             run.brokenSweeps = run.connected ? 0 : run.brokenSweeps + 1;
             if (run.brokenSweeps > MAX_BROKEN_SWEEPS) {
-                run.onError(
-                        new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "cut off"));
+                close();
             }
             return Optional.ofNullable(run.initial).map(run.growth::plus);
         }
