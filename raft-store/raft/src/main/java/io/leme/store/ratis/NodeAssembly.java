@@ -152,15 +152,7 @@ final class NodeAssembly {
         copies = new CheckpointSender(state, settings.outgoing(), threads.slow(), ticker);
         service.serveCheckpoints(copies);
         bridge = newBridge(state, supervisor, directory, retention);
-        server =
-                RatisServer.build(
-                        settings,
-                        RatisProperties.of(
-                                settings, retention, LogInspection.entryBound(settings.segments())),
-                        bridge,
-                        observer,
-                        new RatisServer.Transport(service, threads.serving(), channels, lineage),
-                        supervisor);
+        server = newServer(retention, supervisor, lineage);
         bridge.connect(server.division(), checkpoints);
         voter = new RatisVoter(history, server.division());
         membership = new RatisMembership(server, bridge, channels, observer, threads.completions());
@@ -209,6 +201,18 @@ final class NodeAssembly {
         syncRecorders.add(syncs::record);
         return new HealthMonitor(
                 electionTimeout, exchange, syncs, applied::index, scheduling, electionTicker);
+    }
+
+    private RatisServer newServer(Retention retention, Supervisor supervisor, LineageGuard lineage)
+            throws IOException {
+        return RatisServer.build(
+                settings,
+                RatisProperties.of(
+                        settings, retention, LogInspection.entryBound(settings.segments())),
+                bridge,
+                observer,
+                new RatisServer.Transport(service, threads.serving(), channels, lineage),
+                supervisor);
     }
 
     private StateMachineBridge newBridge(

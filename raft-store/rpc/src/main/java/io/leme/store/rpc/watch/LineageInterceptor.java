@@ -37,7 +37,6 @@ public final class LineageInterceptor implements ServerInterceptor {
         if (held == null) {
             return next.startCall(call, request);
         }
-
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
                     @Override
