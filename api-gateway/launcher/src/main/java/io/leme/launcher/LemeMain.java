@@ -2,6 +2,7 @@ package io.leme.launcher;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
+import io.leme.common.process.LogQueue;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
@@ -24,8 +25,12 @@ public final class LemeMain {
         MemoryWatchdog.start();
         var commands = new CommandSpec("", "", "", GatewayCommands.UP, GatewayCommands.ENV);
         CommandLine line = CommandLine.parse(commands, List.of(arguments));
+        boolean up = line.command().name().equals("up");
+        if (up) {
+            LogQueue.install();
+        }
         CommandRunner.runOrExit(
-                line.command().name().equals("up")
+                up
                         ? new UpCommand(System.out, System.err)
                         : new EnvCommand(System.out, System.getenv()),
                 line);

@@ -3,6 +3,7 @@ package io.leme.store;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.Printable;
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.process.LogQueue;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.ShutdownTimeout;
 import io.leme.common.process.StandardInput;
@@ -76,9 +77,11 @@ public final class StoreMain {
                 }
             };
         } catch (InvalidSettingsException wrong) {
+            LogQueue.flush();
             System.err.println(Printable.message("leme store: " + wrong.getMessage()));
             return WRONG_SETTINGS;
         } catch (IOException failure) {
+            LogQueue.flush();
             System.err.println(
                     Printable.message("leme store: cannot start: " + failure.getMessage()));
             return CANNOT_START;
@@ -91,6 +94,7 @@ public final class StoreMain {
     private static void start(StoreSettings settings, Closer resources, FatalErrorHandler halt)
             throws IOException {
         LogSetup.apply(settings.member().telemetry());
+        LogQueue.install();
         MemoryWatchdog.startInMember();
         BackgroundThreads.start();
         SystemdNotifier systemd = SystemdNotifier.ofProcess();
@@ -152,6 +156,7 @@ public final class StoreMain {
         return (reason, cause) -> {
             try {
                 log().error("member halts: {}: {}", reason, String.valueOf(cause), cause);
+                LogQueue.flush();
             } finally {
                 Runtime.getRuntime().halt(BROKEN);
             }

@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.process.LogQueue;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.flag.UpBackup;
@@ -188,6 +189,7 @@ public final class EmbeddedStore {
     private static void halt(String reason, Throwable cause) {
         try {
             LOG.error("The store halts: {}", reason, cause);
+            LogQueue.flush();
         } finally {
             Runtime.getRuntime().halt(BROKEN);
         }

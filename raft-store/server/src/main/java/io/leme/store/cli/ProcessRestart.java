@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.leme.common.process.LogQueue;
 import io.leme.store.base.Ticker;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -67,6 +68,7 @@ public final class ProcessRestart {
                 environment.removeIf(variable -> variable.startsWith(COUNT + "="));
                 environment.add(COUNT + "=" + (count + 1));
                 log.warn("restarting to repair the damage");
+                LogQueue.flush();
                 execute(wordsOf("cmdline"), environment);
             }
         } catch (Throwable unsupported) {
