@@ -35,7 +35,7 @@ final class ClientDrain implements Consumer<Verdict> {
     /// Rounds since the drain began; negative while it is put off.
     private long round;
 
-    /// @param connections the open ones with HTTP/2
+    /// @param connections the open ones with HTTP/2, except those of backups
     ClientDrain(
             Supplier<List<Channel>> connections,
             Runnable endStreams,

@@ -172,7 +172,11 @@ public final class ClientPort implements AutoCloseable {
 
     private ClientDrain newDrain() {
         return new ClientDrain(
-                () -> grpcSockets.stream().flatMap(PortNegotiator::http2Connections).toList(),
+                () ->
+                        grpcSockets.stream()
+                                .flatMap(PortNegotiator::http2Connections)
+                                .filter(open -> !grpc.stepAside().keepsOpen(open.remoteAddress()))
+                                .toList(),
                 () -> streams.endAll(StoreError.STEPPED_ASIDE),
                 environment.leadership()::isLeader,
                 grpc.healthStatus());

@@ -82,6 +82,7 @@ final class GrpcServices {
     private final Services services;
     private final PortEnvironment environment;
     private final OpenStreams streams;
+    private final StepAsideInterceptor stepAside;
     private final TrafficMeter meter;
 
     /// Has to be on each way to the services, before all that refuse calls.
@@ -100,8 +101,13 @@ final class GrpcServices {
         this.services = services;
         this.environment = environment;
         this.streams = streams;
+        this.stepAside = new StepAsideInterceptor(environment.health()::verdict);
         this.meter = new TrafficMeter(environment.ticker()::nanos, ThreadLocalRandom::current);
         this.traffic = new TrafficInterceptor(meter, services.callers());
+    }
+
+    StepAsideInterceptor stepAside() {
+        return stepAside;
     }
 
     HealthStatusManager healthStatus() {
@@ -270,7 +276,7 @@ final class GrpcServices {
     LoopbackServer gatewayLoopback(List<ServerServiceDefinition> definitions) {
         List<ServerInterceptor> interceptors = new ArrayList<>();
         interceptors.add(traffic);
-        interceptors.add(new StepAsideInterceptor(environment.health()::verdict));
+        interceptors.add(stepAside);
         interceptors.add(new LearnerInterceptor(services.members()));
         interceptors.add(
                 new AuthInterceptor(services.callers(), (call, metadata) -> Optional.empty()));
@@ -335,7 +341,7 @@ final class GrpcServices {
         List<ServerInterceptor> all = new ArrayList<>();
         all.add(new LearnerInterceptor(services.members()));
         all.add(new RequireLeaderInterceptor(environment.leadership()));
-        all.add(new StepAsideInterceptor(environment.health()::verdict));
+        all.add(stepAside);
         all.add(traffic);
         all.add(metrics);
         environment
