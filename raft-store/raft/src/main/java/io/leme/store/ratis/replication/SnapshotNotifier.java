@@ -10,6 +10,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,14 +80,28 @@ final class SnapshotNotifier {
                 TermIndex.valueOf(appender.getServer().getInfo().getCurrentTerm(), first));
     }
 
+    /// A reply names no term for the snapshot, which may come from a successor of this leader. So
+    /// it matches this log only as far as that is committed. The next append compares the term of
+    /// the rest.
+    ///
+    /// @return the last entry that is known to match
+    static long record(long snapshotIndex, FollowerInfo follower, RaftLog log) {
+        long matched = Math.min(snapshotIndex, log.getLastCommittedIndex());
+        follower.setSnapshotIndex(matched);
+        if (matched < snapshotIndex) {
+            follower.setNextIndex(Math.min(snapshotIndex + 1, log.getNextIndex()));
+        }
+        return matched;
+    }
+
     private void replied(InstallSnapshotReplyProto reply) {
         FollowerInfo follower = appender.getFollower();
         follower.updateLastRpcResponseTime();
         switch (reply.getResult()) {
             case ALREADY_INSTALLED, SNAPSHOT_INSTALLED -> {
-                follower.setSnapshotIndex(reply.getSnapshotIndex());
+                long matched = record(reply.getSnapshotIndex(), follower, appender.getRaftLog());
                 follower.setAttemptedToInstallSnapshot();
-                appender.getLeaderState().onFollowerCommitIndex(follower, reply.getSnapshotIndex());
+                appender.getLeaderState().onFollowerCommitIndex(follower, matched);
                 progress.remedied();
                 // Counts until entries follow, because the same offer may come again and again.
                 progress.failed("it takes no entries after " + reply.getSnapshotIndex());
