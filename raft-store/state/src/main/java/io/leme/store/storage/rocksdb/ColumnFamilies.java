@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
@@ -125,6 +126,13 @@ final class ColumnFamilies implements AutoCloseable {
     /// out its part of a batch.
     synchronized void flush(FlushOptions how) throws RocksDBException {
         database.flush(how, all());
+    }
+
+    /// Begins with a flush, and so needs the same guard.
+    synchronized void checkpoint(Path directory) throws RocksDBException {
+        try (Checkpoint checkpoint = Checkpoint.create(database)) {
+            checkpoint.createCheckpoint(directory.toString());
+        }
     }
 
     List<Table> tables() {

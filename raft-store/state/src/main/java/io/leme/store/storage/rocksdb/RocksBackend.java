@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
@@ -297,15 +296,15 @@ public final class RocksBackend implements Backend {
     public void checkpoint(Path directory) {
         closeGuard.enter();
         long startNanos = ticker.nanos();
-        try (Checkpoint checkpoint = Checkpoint.create(database)) {
+        try {
             // A copy of a damaged manifest may open as an older state.
             files.verifyManifestAndSizes();
             try {
-                checkpoint.createCheckpoint(directory.toString());
+                families.checkpoint(directory);
             } catch (RocksDBException first) {
                 // It also fails for a cut or missing OPTIONS file, which nothing else reads.
                 guard.renewOptions();
-                checkpoint.createCheckpoint(directory.toString());
+                families.checkpoint(directory);
             }
             latencies.checkpoint().accept(ticker.nanos() - startNanos);
         } catch (RocksDBException e) {

@@ -26,6 +26,10 @@ final class RocksOptions implements AutoCloseable {
     /// a long history is smaller. With still larger blocks, reading one event takes longer.
     private static final int EVENT_BLOCK_BYTES = 16 << 10;
 
+    /// Of table files. RocksDB's default rises with its releases, and members of earlier releases
+    /// of Leme could not read a checkpoint then.
+    private static final int FORMAT_VERSION = 7;
+
     private static final int DEFAULT_SHARDS = -1;
 
     /// Fraction of the cache that is reserved for index and filter blocks.
@@ -172,6 +176,7 @@ final class RocksOptions implements AutoCloseable {
             RocksSettings settings, int blockBytes, Map<String, String> named) {
         var table =
                 new BlockBasedTableConfig()
+                        .setFormatVersion(FORMAT_VERSION)
                         .setBlockCache(cache)
                         .setBlockSize(blockBytes)
                         .setFilterPolicy(bloom)
