@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A file of this member no longer has what was written to it: a checksum fails, or the file is cut
-/// short or missing. A member that halts or cannot start with this among the causes is repaired.
+/// A file of this member no longer has what was written to it: a checksum fails, a sector is
+/// unreadable, or the file is cut short or missing. A member that halts or cannot start with this
+/// among the causes is repaired.
 ///
-/// An I/O error is no such evidence, and neither is damage in a copy from elsewhere.
+/// Another I/O error is no such evidence, and neither is damage in a copy from elsewhere.
 public final class DamagedDataException extends IOException {
     private static final long serialVersionUID = 1L;
     private static final int MAX_CAUSES = 32;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,7 @@ public final class LogInspection {
     private final Path directory;
     private final LogPosition durable;
     private final AppliedMarker marker;
+    private final Consumer<Path> evict;
     private boolean contradictsState;
 
     /// @param durable last entry that the state contains without the log: the log must begin at or
@@ -50,6 +52,12 @@ public final class LogInspection {
 
     /// @param directory with Ratis' segments; need not exist
     public LogInspection(Path directory, LogPosition durable, AppliedMarker marker) {
+        this(directory, durable, marker, PageCache::evict);
+    }
+
+    /// @param evict removes a file from the page cache
+    LogInspection(Path directory, LogPosition durable, AppliedMarker marker, Consumer<Path> evict) {
+        this.evict = evict;
         this.marker = marker;
         this.directory = directory;
         this.durable = durable;
@@ -156,6 +164,12 @@ public final class LogInspection {
         // Writes of a killed process can be read here, and may not be on disk yet.
         Directories.sync(segment.file());
         SegmentScan scan = scan(segment);
+        if (scan.lastIndex() > marker.lastOnDisk()) {
+            // After a failed sync, Linux keeps the pages as if they were written, and the next sync
+            // succeeds. Only the device shows what it has.
+            evict.accept(segment.file());
+            scan = scan(segment);
+        }
         if (!scan.damaged()) {
             return scan.lastIndex();
         }

@@ -1,6 +1,7 @@
 package io.leme.store.ratis.log;
 
 import io.leme.store.base.DamagedDataException.Part;
+import io.leme.store.base.Sectors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +42,7 @@ public final class LogVerification {
 
         long last = applied.getAsLong();
         for (long next = first.getAsLong(); next <= last; ) {
-            int entries = tail.countIntact(next, last, STEP_BYTES);
+            int entries = countIntact(next, last);
             long kept = first.getAsLong();
             if (entries == 0 && next >= kept) {
                 throw new UnusableLogException(
@@ -50,6 +51,22 @@ public final class LogVerification {
             }
             next = Math.max(next + entries, kept);
             Thread.sleep(pauseAfter.apply(STEP_BYTES));
+        }
+    }
+
+    private int countIntact(long next, long last) throws IOException {
+        try {
+            return tail.countIntact(next, last, STEP_BYTES);
+        } catch (IOException failure) {
+            for (Segment segment : Segment.in(directory)) {
+                if (segment.last().orElse(next) >= next
+                        && Sectors.hasUnreadable(segment.file(), 0, Long.MAX_VALUE)) {
+                    throw new UnusableLogException(
+                            Part.LOG,
+                            segment.file() + " has an unreadable sector: " + failure.getMessage());
+                }
+            }
+            throw failure;
         }
     }
 }

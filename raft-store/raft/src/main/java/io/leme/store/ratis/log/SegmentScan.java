@@ -2,6 +2,7 @@ package io.leme.store.ratis.log;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.leme.store.base.Sectors;
 import io.leme.store.ratis.config.RatisSettings;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -23,7 +24,7 @@ import java.util.function.Consumer;
 /// @param termOfWanted term of the entry that was asked for; -1 when it is not among the intact
 ///   ones
 /// @param intactBytes length of the intact part
-/// @param damaged whether something other than zeros follows
+/// @param damaged whether something other than zeros follows, or an unreadable sector
 /// @param torn whether the damage looks like an interrupted write. Intact records may follow it,
 ///   because of several that are written together any may reach the disk.
 record SegmentScan(
@@ -38,9 +39,15 @@ record SegmentScan(
                 Arena arena = Arena.ofConfined()) {
             long size = channel.size();
             requireSegmentSize(file, size);
+            // Read first, because an unreadable sector of a mapped file is no IOException.
+            long readable = Sectors.readableBytes(channel, 0, size);
             ByteBuffer bytes =
-                    channel.map(FileChannel.MapMode.READ_ONLY, 0, size, arena).asByteBuffer();
-            return scan(bytes, firstIndex, wanted, _ -> {});
+                    channel.map(FileChannel.MapMode.READ_ONLY, 0, readable, arena).asByteBuffer();
+            SegmentScan scan = scan(bytes, firstIndex, wanted, _ -> {});
+            return readable == size
+                    ? scan
+                    : new SegmentScan(
+                            scan.lastIndex, scan.termOfWanted, scan.intactBytes, true, false);
         }
     }
 
@@ -57,6 +64,9 @@ record SegmentScan(
     /// record is not intact.
     static OptionalLong finalIndex(Path file) throws IOException {
         requireSegmentSize(file, Files.size(file));
+        if (Sectors.hasUnreadable(file, 0, Files.size(file))) {
+            return OptionalLong.empty();
+        }
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
         for (int at = HEADER.length; at < bytes.limit(); ) {
             Optional<LogRecord> found = LogRecord.at(bytes, at);

@@ -2,6 +2,7 @@ package io.leme.store.ratis.log;
 
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.DamagedDataException;
@@ -177,6 +178,28 @@ class LogInspectionTest {
         assertThatThrownBy(() -> inspect(segment.getParent(), new LogPosition(1, 3)))
                 .isInstanceOf(UnusableLogException.class)
                 .hasMessageContaining("after entry 2, though entry 3 was on disk");
+    }
+
+    /// The eviction stands for a page that a failed sync has left only in the cache.
+    @Test
+    void anEntryThatIsNotKnownToBeSyncedIsReadFromTheDevice() throws IOException {
+        int last = startOfLastRecord();
+        Files.write(segment, whole);
+        byte[] onDevice = whole.clone();
+        Arrays.fill(onDevice, last + 4, whole.length, (byte) 0);
+        var marker = AppliedMarker.inMemory();
+        marker.synced(2);
+
+        new LogInspection(
+                        segment.getParent(),
+                        LogPosition.NONE,
+                        marker,
+                        file ->
+                                assertThatCode(() -> Files.write(file, onDevice))
+                                        .doesNotThrowAnyException())
+                .run();
+
+        assertThat(segment).hasSize(last);
     }
 
     @Test

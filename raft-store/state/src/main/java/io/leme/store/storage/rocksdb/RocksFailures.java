@@ -1,5 +1,6 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.store.base.Sectors;
 import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.StorageException;
 import java.io.IOException;
@@ -24,6 +25,9 @@ final class RocksFailures {
     private static final Pattern UNOPENED_TABLE =
             Pattern.compile("While open a file for random read: (.*\\.sst): ");
 
+    private static final Pattern FAILED_READ =
+            Pattern.compile("While pread offset (\\d+) len (\\d+): (.*\\.sst): ");
+
     private volatile Function<CorruptionException, StorageException> handler = found -> found;
 
     void onCorruption(Function<CorruptionException, StorageException> next) {
@@ -36,9 +40,27 @@ final class RocksFailures {
         if (table.find() && Files.notExists(Path.of(table.group(1)))) {
             return new CorruptionException(table.group(1) + " is missing");
         }
-        return error.getStatus() != null && error.getStatus().getCode() == Status.Code.Corruption
+        return (error.getStatus() != null && error.getStatus().getCode() == Status.Code.Corruption)
+                        || isBadSector(error)
                 ? new CorruptionException(message + ": " + error.getMessage())
                 : new StorageException(message, error);
+    }
+
+    /// Whether the read fails again, while the disk as a whole does not. A disk that is gone may
+    /// come back, and a repair could not write to it.
+    private static boolean isBadSector(RocksDBException error) {
+        Matcher read = FAILED_READ.matcher(String.valueOf(error.getMessage()));
+        if (!read.find()) {
+            return false;
+        }
+        Path table = Path.of(read.group(3));
+        try {
+            return Sectors.hasUnreadable(
+                            table, Long.parseLong(read.group(1)), Long.parseLong(read.group(2)))
+                    && !Sectors.hasUnreadable(table.resolveSibling("CURRENT"), 0, 1);
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     static StorageException translate(Path file, IOException error) {
