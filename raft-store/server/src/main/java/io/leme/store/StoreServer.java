@@ -42,6 +42,7 @@ import io.leme.store.server.metrics.OperationMetrics;
 import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
 import io.leme.store.server.repair.DamageJournal;
+import io.leme.store.server.repair.RepairStop;
 import io.leme.store.server.repair.Scrubber;
 import io.leme.store.server.repair.SelfRepair;
 import io.leme.store.service.cluster.FormatUpgrade;
@@ -59,13 +60,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -76,7 +75,6 @@ import org.slf4j.LoggerFactory;
 /// in reverse order.
 public final class StoreServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreServer.class);
-    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     private final StoreSettings settings;
     private final DamageJournal journal;
@@ -84,6 +82,7 @@ public final class StoreServer implements AutoCloseable {
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
     private final CompletableFuture<Void> published = new CompletableFuture<>();
+    private final CompletableFuture<DamagedDataException> damage = new CompletableFuture<>();
     private CompletableFuture<Void> copied = CompletableFuture.completedFuture(null);
     private final StoreExecutors threads = new StoreExecutors();
     private final PeriodicTasks tasks = new PeriodicTasks(threads.timers);
@@ -264,9 +263,11 @@ public final class StoreServer implements AutoCloseable {
         if (settings.member().maintenance().scrubInterval().isZero()) {
             backends = backends.unverifiedAtStart();
         }
-        Consumer<DamagedDataException> onDamage = damage -> halt.halt("reading the state", damage);
+
         Applier state =
-                resources.add("state", new Applier(directory.state(), backends, events, onDamage));
+                resources.add(
+                        "state",
+                        new Applier(directory.state(), backends, events, damage::complete));
         WatchHub hub = resources.add("watches", watches(state, halt));
         MemberLeases leases = new MemberLeases(state, settings.cluster().electionTimeout());
         events.join(hub, leases.clock(), leases::load);
@@ -298,23 +299,9 @@ public final class StoreServer implements AutoCloseable {
                                 pause -> state.verify(bytes -> Thread.sleep(pause.apply(bytes))),
                                 node.verification()::run),
                         settings.member().maintenance().scrubInterval(),
-                        damage ->
-                                Thread.ofPlatform()
-                                        .daemon(false)
-                                        .start(() -> stopFor(damage, halt)));
+                        damage::complete);
         resources.add("scrubber", scrubber).start(metrics);
-    }
-
-    /// Stops in order before it halts, because that saves the state, which then has all that a
-    /// damaged log has lost.
-    private void stopFor(DamagedDataException damage, FatalErrorHandler halt) {
-        try {
-            CompletableFuture.runAsync(this::close, Thread.ofPlatform()::start)
-                    .completeOnTimeout(null, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
-        } finally {
-            halt.halt("checking the files", damage);
-        }
+        var _ = damage.thenAccept(new RepairStop(node, this::close, halt));
     }
 
     private LogStage openLog(StateStage stored, FatalErrorHandler halt) throws IOException {

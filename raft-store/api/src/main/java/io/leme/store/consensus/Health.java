@@ -26,6 +26,12 @@ public interface Health {
     /// Adds the free space to the judgment. It is asked once in each round.
     void watchSpace(Supplier<DiskSpace> space);
 
+    /// Adds damage to the judgment. The member stays sick until it ends.
+    ///
+    /// @param whenSpared called once, when this member's clients have left and the others can
+    ///   commit without it. It must not block.
+    void damaged(Runnable whenSpared);
+
     /// A part of a member that can be sick.
     enum Part {
         LOG("the writing of the log", "is much slower than on the other members"),
@@ -33,6 +39,7 @@ public interface Health {
         READS("a read of the state", "hangs or fails"),
         RAFT("a thread of Raft", "hangs"),
         SPACE("the disk", "is full"),
+        FILES("a file", "is damaged"),
         NETWORK("the connection to the other members", "works in one direction only"),
         LINEAGE("the history of its data", "differs from the leader's");
 
@@ -66,10 +73,10 @@ public interface Health {
     /// @param sick the part for which this member counts as sick, until it has been well for a
     ///   while
     /// @param hung a part that hangs now, whatever the other members do
-    /// @param aside whether this member is sick and the others are a healthy quorum: it then
+    /// @param aside whether this member is sick and a quorum of the others ranks above it: it then
     ///   neither serves clients nor leads, but still votes and replicates
-    /// @param successors the healthy voters that should lead instead of this member; empty unless
-    ///   it is sick
+    /// @param successors the voters that should lead instead of this member; empty unless it is
+    ///   sick
     /// @param othersHaveRoom whether writes can go on without this member's disk
     record Verdict(
             Optional<Part> sick,

@@ -308,7 +308,8 @@ final class NodeAssembly {
         server.start(observer, marker, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
-        service.serve(RepairSource.KIND, _ -> RepairSource.answer(readIndex, server.division()));
+        service.serve(
+                RepairSource.KIND, call -> RepairSource.answer(call, readIndex, server.division()));
         every(tickLength(), threads.ticks(), this::checkLeadership);
         every(tickLength(), threads.timer(), this::checkCallers);
         List<Executor> watched = List.of(threads.ticks(), threads.timer(), this::afterReading);

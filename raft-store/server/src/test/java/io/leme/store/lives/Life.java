@@ -95,7 +95,9 @@ final class Life implements AutoCloseable {
                 }
             }
             settle();
-            if (withDamage) {
+            if (withDamage && random.nextBoolean()) {
+                damageStateBesideAbsentMinority();
+            } else if (withDamage) {
                 damageOne();
             }
             assertWholeAndEqual();
@@ -211,6 +213,24 @@ final class Life implements AutoCloseable {
             assertThat(member.run().receivedCopies()).isZero();
             assertThat(read.state()).isNotEqualTo(Future.State.SUCCESS);
         }
+    }
+
+    /// Writes must go on although the rest of the cluster has no quorum without the damaged member.
+    private void damageStateBesideAbsentMinority() throws IOException, InterruptedException {
+        for (int count = members.size() / 2; count > 0; count--) {
+            remove(leaderOrFollower());
+            write(1 + random.nextInt(MAX_WRITES));
+        }
+        LifeMember victim = leaderOrFollower();
+        writeUnanswered(victim);
+        victim.crash();
+        story.add("damage to " + victim + ": " + victim.damage(RandomDamage.ofState(random)));
+        victim.bringBack();
+        write(1);
+        victim.scrub();
+        write(1);
+        bringAllBack();
+        settle();
     }
 
     private void bringAllBack() {

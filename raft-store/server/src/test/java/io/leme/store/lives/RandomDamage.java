@@ -35,10 +35,18 @@ record RandomDamage(FileDamage kind, String glob, double which, double where) {
 
     /// Prefers large files, because small tables are mostly metadata, which every open reads.
     static RandomDamage of(RandomGenerator random) {
+        return of(random, SORTS);
+    }
+
+    static RandomDamage ofState(RandomGenerator random) {
+        return of(random, SORTS.subList(0, SORTS.indexOf("log_*-*")));
+    }
+
+    private static RandomDamage of(RandomGenerator random, List<String> sorts) {
         FileDamage other = random.nextBoolean() ? FileDamage.CUT : FileDamage.MISSING;
         return new RandomDamage(
                 random.nextBoolean() ? FileDamage.FLIPPED : other,
-                SORTS.get(random.nextInt(SORTS.size())),
+                sorts.get(random.nextInt(sorts.size())),
                 Math.pow(random.nextDouble(), 3),
                 random.nextDouble());
     }

@@ -1,6 +1,7 @@
 package io.leme.store.server;
 
 import static io.leme.store.StoreCalls.putRequest;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
@@ -12,6 +13,7 @@ import io.leme.fixtures.FreePorts;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
+import io.leme.store.consensus.Health.Part;
 import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.Member;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /// A member in this process that a test starts and stops, beside others.
@@ -131,6 +134,14 @@ final class InProcessMember implements AutoCloseable {
 
     List<Member> members() {
         return cluster().memberList(MemberListRequest.getDefaultInstance()).getMembersList();
+    }
+
+    /// Waits until the member has been sick for so many rounds, and has not halted.
+    void awaitRounds(Part sick, int rounds) {
+        var seen = new AtomicInteger();
+        server.onVerdict(verdict -> seen.addAndGet(verdict.isSick(sick) ? 1 : 0));
+        Eventually.eventually(name + " is sick", () -> seen.get() >= rounds || !halts.isEmpty());
+        assertThat(halts).isEmpty();
     }
 
     /// Waits for a halt, and stops the member.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.fixtures.Eventually;
+import io.leme.store.consensus.Health.Part;
 import io.leme.store.storage.FileDamage;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.MemberAddRequest;
@@ -74,6 +75,57 @@ class SelfRepairTest {
     }
 
     @Test
+    void aStateIsRepairedWithoutAQuorumEvenFromAMemberThatIsBehind() throws Exception {
+        startThree();
+        assertThat(c.all().getCount()).isOne();
+        c.stop();
+        a.put("second");
+        b.stop();
+        a.stop();
+        FileDamage.CUT.applyTo(state(), ".sst");
+
+        c.start(founders);
+        a.start(founders).awaitReady();
+
+        assertThat(a.directory.resolve("state/damaged/CURRENT")).exists();
+        assertThat(a.all().getCount()).isEqualTo(2);
+        assertThat(c.all().getKvsList()).isEqualTo(a.all().getKvsList());
+    }
+
+    @Test
+    void aDamagedMemberServesUntilTheOthersCanSpareIt() throws Exception {
+        startThree();
+        a.stop();
+        a.start(founders, "--scrub-interval=10ms").awaitReady();
+        c.stop();
+        b.put("second");
+
+        Files.delete(segments(a).resolve("raft-meta"));
+        a.awaitRounds(Part.FILES, 10);
+        a.put("third");
+
+        c.start(founders);
+        a.awaitHalt();
+        b.put("fourth");
+        a.start(founders).awaitReady();
+        assertThat(a.all().getCount()).isEqualTo(4);
+    }
+
+    @Test
+    void aSingleMemberServesWhatIsIntactOfADamagedState() throws Exception {
+        a.start().awaitReady();
+        a.put("first");
+        a.stop();
+        a.start("--scrub-interval=10ms").awaitReady();
+
+        Files.delete(state().resolve("CURRENT"));
+        a.awaitRounds(Part.FILES, 1);
+
+        a.put("second");
+        assertThat(a.all().getCount()).isEqualTo(2);
+    }
+
+    @Test
     void aRepairedMemberKnowsOfAMemberThatJoinedMeanwhile() throws Exception {
         startThree();
         try (var d = new InProcessMember(a.directory.getParent(), "d")) {
@@ -123,12 +175,14 @@ class SelfRepairTest {
         byte[] entries = Files.readAllBytes(log);
         assertThatThrownBy(() -> a.start(IMPATIENT))
                 .hasMessageContainingAll("the log is damaged", "quorum", "--force-new-cluster");
+        c.stop();
         FileDamage.CUT.applyTo(state(), ".sst");
         assertThatThrownBy(() -> a.start(IMPATIENT))
                 .hasMessageContainingAll("the state is damaged", "etcdctl member remove");
 
         assertThat(log).hasBinaryContent(entries);
         assertThat(a.directory.resolve("state/damaged")).doesNotExist();
+        c.start(founders);
         b.start(founders).awaitReady();
         a.start(founders).awaitReady();
         assertThat(a.all().getCount()).isOne();
@@ -195,7 +249,7 @@ class SelfRepairTest {
         // Their terms still tell.
         Files.delete(a.directory.resolve("raft/former-members"));
         assertThatThrownBy(() -> a.start(founders, IMPATIENT[0], IMPATIENT[1]))
-                .hasMessageContaining("confirms a quorum");
+                .hasMessageContaining("has a state that fits");
     }
 
     private void startThree() throws Exception {

@@ -4,6 +4,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.error.GrpcCode;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// The checkpoint is complete, checked and on disk before the log is deleted and the state
 /// replaced. A transfer may take any time. One that has failed is resumed when a leader asks again.
+/// After failures that leave nothing to resume, it waits ever longer, and asks the other members in
+/// turn.
 public final class CheckpointFetch {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointFetch.class);
 
@@ -45,11 +49,11 @@ public final class CheckpointFetch {
     private volatile long progressNanos;
     private volatile @Nullable Backoff backoff;
 
-    /// The pause after a checkpoint of `leader` was refused, because its next one probably has the
-    /// same damage.
-    private record Backoff(long leader, long sinceNanos, long seconds) {
-        boolean delays(long sender, long nowNanos) {
-            return sender == leader && nowNanos - sinceNanos < TimeUnit.SECONDS.toNanos(seconds);
+    /// The transfers in a row that have brought nothing while `leader` asked. The next one would
+    /// probably fail in the same way.
+    private record Backoff(long leader, int failures, long sinceNanos, long seconds) {
+        boolean delays(long nowNanos) {
+            return nowNanos - sinceNanos < TimeUnit.SECONDS.toNanos(seconds);
         }
     }
 
@@ -86,12 +90,16 @@ public final class CheckpointFetch {
     /// transfer runs at a time: a second call meanwhile gets the same result.
     ///
     /// @param atLeast index that the checkpoint must have reached
-    CompletableFuture<LogPosition> fetch(long leader, long atLeast, Receiver receiver) {
-        Backoff pause = backoff;
-        if (pause != null && pause.delays(leader, ticker.nanos())) {
+    /// @param others the members that are asked in turn with the leader, once it has failed twice
+    CompletableFuture<LogPosition> fetch(
+            long leader, List<Long> others, long atLeast, Receiver receiver) {
+        Backoff pause = backoffOf(leader);
+        int turn = Math.max(0, pause.failures - 1) % (others.size() + 1);
+        long source = turn == 0 ? leader : others.get(turn - 1);
+        if (pause.delays(ticker.nanos())) {
             return delayFailure(
                     CompletableFuture.failedFuture(
-                            new IllegalStateException("the leader's last checkpoint was refused")));
+                            new IllegalStateException("the last copy has just failed")));
         }
         CompletableFuture<LogPosition> transfer = new CompletableFuture<>();
         CompletableFuture<LogPosition> result = delayFailure(transfer);
@@ -99,35 +107,47 @@ public final class CheckpointFetch {
         if (other != null) {
             return other;
         }
-        PeerCounters.Transfers transfers = channels.traffic().of(leader).receivedSnapshots();
+        PeerCounters.Transfers transfers = channels.traffic().of(source).receivedSnapshots();
         transfers.began();
         long beganNanos = ticker.nanos();
         var _ =
                 transfer.completeAsync(
-                        () -> transfer(leader, atLeast, receiver), CheckpointFetch::startThread);
+                        () -> transfer(leader, source, atLeast, receiver),
+                        CheckpointFetch::startThread);
         return result.whenComplete((position, failure) -> {
             running.set(null);
             transfers.ended(failure == null, ticker.nanos() - beganNanos);
             if (failure != null) {
-                LOG.warn("fetching a checkpoint failed: {}", failure.toString());
+                LOG.warn(
+                        "fetching a checkpoint failed, and is repeated in {} s: {}",
+                        backoffOf(leader).seconds,
+                        failure.toString());
             }
         });
     }
 
     /// Keeps the files only if the stream has failed. They are deleted after a failed write too,
     /// because they may have filled the disk.
-    private synchronized LogPosition transfer(long leader, long atLeast, Receiver receiver) {
+    private synchronized LogPosition transfer(
+            long leader, long source, long atLeast, Receiver receiver) {
         boolean resumable = false;
         try {
-            LogPosition position = download(leader, files.begin(atLeast));
-            handOver(leader, receiver);
+            LogPosition position = download(source, files.begin(atLeast));
+            receiver.receive(files.directory()).join();
+            backoff = null;
             return position;
         } catch (StreamException failure) {
             // A leader of a release that can't resume refuses a request that names files.
             resumable = failure.status() != GrpcCode.INVALID_ARGUMENT;
+            if (files.isAdvanced()) {
+                backoff = null;
+            } else {
+                backOff(leader, 0);
+            }
             throw failure;
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
+        } catch (IOException | CompletionException failure) {
+            backOff(leader, 1);
+            throw new CompletionException(StoreErrorException.causeOf(failure));
         } finally {
             if (!resumable) {
                 discard();
@@ -135,34 +155,34 @@ public final class CheckpointFetch {
         }
     }
 
-    private void handOver(long leader, Receiver receiver) {
-        try {
-            receiver.receive(files.directory()).join();
-            backoff = null;
-        } catch (CompletionException refused) {
-            Backoff last = backoff;
-            long seconds =
-                    last == null || last.leader != leader
-                            ? 1
-                            : Math.min(2 * last.seconds, MAX_BACKOFF_SECONDS);
-            backoff = new Backoff(leader, ticker.nanos(), seconds);
-            LOG.warn(
-                    "refused the checkpoint of member {}, and will ask it again in {} s;"
-                            + " if it is damaged, choose another with `etcdctl move-leader`",
-                    Long.toHexString(leader),
-                    seconds);
-            throw refused;
-        }
+    private Backoff backoffOf(long leader) {
+        Backoff last = backoff;
+        return last != null && last.leader == leader
+                ? last
+                : new Backoff(leader, 0, ticker.nanos(), 0);
     }
 
-    private LogPosition download(long leader, CheckpointRequest request) throws IOException {
+    /// @param minSeconds the pause after a first failure
+    private void backOff(long leader, long minSeconds) {
+        Backoff last = backoffOf(leader);
+        long doubled = last.failures == 0 ? minSeconds : Math.max(1, 2 * last.seconds);
+        backoff =
+                new Backoff(
+                        leader,
+                        last.failures + 1,
+                        ticker.nanos(),
+                        Math.min(doubled, MAX_BACKOFF_SECONDS));
+    }
+
+    private LogPosition download(long source, CheckpointRequest request) throws IOException {
         LOG.info(
-                "fetching a checkpoint at {} or later from the leader; {} bytes are here already",
+                "fetching a checkpoint at {} or later from member {}; {} bytes are here already",
                 request.atLeast(),
+                Long.toHexString(source),
                 request.files().values().stream().mapToLong(CheckpointRequest.Part::bytes).sum());
         progressNanos = ticker.nanos();
         var frames = new CheckpointReceiver(files, () -> progressNanos = ticker.nanos());
-        PeerStream opened = channels.checkpoint(leader, request.encode(), frames);
+        PeerStream opened = channels.checkpoint(source, request.encode(), frames);
         stream = opened;
         try {
             return frames.await(opened);

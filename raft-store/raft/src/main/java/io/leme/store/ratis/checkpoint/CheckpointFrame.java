@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 
 /// One message of a checkpoint stream: a tag byte and its content.
 ///
-/// A stream is the files that the receiver may keep, the position, then the start, the missing
-/// pieces and the end of each file, then the end of the checkpoint.
+/// A stream is the size, the files that the receiver may keep, the position, then the start, the
+/// missing pieces and the end of each file, then the end of the checkpoint.
 sealed interface CheckpointFrame {
     /// Bytes of a file in one message.
     int PIECE_BYTES = 1 << 20;
@@ -20,6 +20,10 @@ sealed interface CheckpointFrame {
 
     /// The checkpoint's file begins with the bytes that the [CheckpointRequest] has named.
     record Kept(String name) implements CheckpointFrame {}
+
+    /// The size of all files. It is sent as a [Kept] with a name that no file can have, which
+    /// earlier releases ignore.
+    record Size(long bytes) implements CheckpointFrame {}
 
     record Position(LogPosition position) implements CheckpointFrame {}
 
@@ -40,6 +44,7 @@ sealed interface CheckpointFrame {
                 byte[] encoded = name.getBytes(UTF_8);
                 yield tagged('K', encoded.length).put(encoded).array();
             }
+            case Size(long bytes) -> encode(new Kept("/" + bytes));
             case Position(LogPosition position) ->
                     tagged('P', 16).putLong(position.term()).putLong(position.index()).array();
             case FileStart(String name, long bytes) -> {
@@ -61,7 +66,12 @@ sealed interface CheckpointFrame {
         }
         byte tag = buffer.get();
         return switch (tag) {
-            case 'K' -> new Kept(UTF_8.decode(buffer).toString());
+            case 'K' -> {
+                String name = UTF_8.decode(buffer).toString();
+                yield name.startsWith("/")
+                        ? new Size(Long.parseLong(name.substring(1)))
+                        : new Kept(name);
+            }
             case 'P' -> new Position(new LogPosition(buffer.getLong(), buffer.getLong()));
             case 'F' -> {
                 long bytes = buffer.getLong();

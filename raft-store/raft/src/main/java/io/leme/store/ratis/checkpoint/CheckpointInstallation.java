@@ -4,9 +4,11 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.ratis.config.PeerIds;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.CommitIndex;
@@ -62,12 +64,23 @@ public final class CheckpointInstallation {
         return truncateConflict(firstInLog)
                 .thenCompose(_ ->
                         checkpoints.fetch(
-                                PeerIds.member(leader), lastBefore(firstInLog), this::receive))
+                                PeerIds.member(leader),
+                                othersThan(leader),
+                                lastBefore(firstInLog),
+                                this::receive))
                 .whenComplete((position, failure) -> {
                     if (failure != null) {
                         InstallSnapshotIndex.restore(division, firstInLog.getIndex());
                     }
                 });
+    }
+
+    private List<Long> othersThan(RaftPeerId leader) {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .map(RaftPeer::getId)
+                .filter(id -> !id.equals(leader) && !id.equals(division.getId()))
+                .map(PeerIds::member)
+                .toList();
     }
 
     /// Removes an entry that conflicts with the leader's first one, and all after it, as an append

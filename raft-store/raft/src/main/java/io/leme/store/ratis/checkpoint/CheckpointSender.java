@@ -223,6 +223,7 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
                     checkpoint.index(),
                     bytes,
                     Long.toHexString(member));
+            write(stream, new CheckpointFrame.Size(bytes));
             checkpoint.send(
                     request,
                     frame -> {

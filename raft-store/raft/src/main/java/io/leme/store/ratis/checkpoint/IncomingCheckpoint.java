@@ -19,11 +19,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: one at a time.
 final class IncomingCheckpoint {
+    /// The most that is left free beside a checkpoint, for the log and for flushes.
+    private static final long MAX_SPARE_BYTES = 64 << 20;
+
     private final Path directory;
     private final Map<String, CheckpointFile> files = new HashMap<>();
     private final Set<String> kept = new HashSet<>();
     private @Nullable LogPosition position;
     private CheckpointFrame.@Nullable FileStart started;
+    private long totalBytes;
+    private long bytesAtBegin;
     private int checkedFiles;
     private boolean complete;
 
@@ -40,6 +45,7 @@ final class IncomingCheckpoint {
         kept.clear();
         position = null;
         started = null;
+        totalBytes = 0;
         checkedFiles = 0;
         complete = false;
         Files.createDirectories(directory);
@@ -51,15 +57,18 @@ final class IncomingCheckpoint {
             named.getValue().seek(Long.MAX_VALUE);
             parts.put(named.getKey(), named.getValue().part());
         }
+        bytesAtBegin = presentBytes();
         return new CheckpointRequest(atLeast, parts);
     }
 
     /// After an exception the files have to be discarded.
     void accept(CheckpointFrame frame) throws IOException {
         switch (frame) {
+            case CheckpointFrame.Size(long bytes) -> totalBytes = bytes;
             case CheckpointFrame.Kept(String name) -> kept.add(name);
             case CheckpointFrame.Position(LogPosition at) -> {
                 deleteUnlessKept();
+                requireRoom();
                 position = at;
             }
             case CheckpointFrame.FileStart start -> {
@@ -81,6 +90,15 @@ final class IncomingCheckpoint {
         }
     }
 
+    /// Whether this attempt has left more bytes here than it found.
+    boolean isAdvanced() {
+        return presentBytes() > bytesAtBegin;
+    }
+
+    private long presentBytes() {
+        return files.values().stream().mapToLong(file -> file.part().bytes()).sum();
+    }
+
     /// The position of the checkpoint, when all of it is checked and on disk.
     Optional<LogPosition> completed() {
         return Optional.ofNullable(position).filter(_ -> complete);
@@ -98,6 +116,18 @@ final class IncomingCheckpoint {
             }
         }
         files.keySet().retainAll(kept);
+    }
+
+    private void requireRoom() throws IOException {
+        long missing = totalBytes - presentBytes();
+        long needed = missing + Math.min(totalBytes / 8, MAX_SPARE_BYTES);
+        long free = Files.getFileStore(directory).getUsableSpace();
+        if (missing > 0 && needed > free) {
+            throw new IOException(
+                    ("no room for a copy of the state: it needs %d bytes in %s, and %d are free."
+                                    + " Enlarge the disk, or replace this member")
+                            .formatted(needed, directory, free));
+        }
     }
 
     private CheckpointFile create(String name) throws IOException {

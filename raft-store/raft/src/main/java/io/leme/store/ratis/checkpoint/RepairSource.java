@@ -29,14 +29,16 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.util.function.CheckedFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The other members, as a damaged member calls them before it opens its log.
 ///
-/// A member answers only after a linearizable read. The caller's peer port is closed, so an answer
-/// proves that the others have a leader and a quorum without it, and with them all that is
-/// committed.
+/// A *confirmed* answer follows a linearizable read. The caller's peer port is closed, so it proves
+/// that the others have a leader and a quorum without it, and with them all that is committed. Only
+/// a member that gives up entries needs that. Every state holds committed entries alone, so any
+/// will do that the caller's log continues.
 ///
 /// Test: `SelfRepairTest`.
 ///
@@ -48,7 +50,13 @@ public final class RepairSource implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RepairSource.class);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
 
+    /// The payloads of the call. Earlier releases confirm each answer.
+    private static final byte[] CONFIRMED = {};
+
+    private static final byte[] AT_ONCE = {1};
+
     private final RatisSettings settings;
+    private final LogRepair log;
     private final List<Member> others;
     private final PeerEventLoop loop;
     private final PeerChannels channels;
@@ -58,6 +66,7 @@ public final class RepairSource implements AutoCloseable {
     public RepairSource(RatisSettings settings, List<Member> others) throws IOException {
         this.settings = settings;
         this.others = others;
+        log = new LogRepair(settings);
         loop = new PeerEventLoop(Duration.ofMillis(settings.timing().electionMillis()));
         // The origin is compared only for Raft's own calls.
         channels = new PeerChannels(settings, loop, new PeerTraffic(), () -> Lineage.NONE);
@@ -88,32 +97,48 @@ public final class RepairSource implements AutoCloseable {
     }
 
     /// The serving side of the call.
-    public static CompletableFuture<byte[]> answer(ReadIndex reads, RaftServer.Division division) {
-        return reads.await()
-                .thenApply(_ -> {
-                    RaftConfiguration members = division.getRaftConf();
-                    return new Answer(
-                                    division.getInfo().isLeader(),
-                                    division.getInfo().getCurrentTerm(),
-                                    division.getStateMachine().getLastAppliedTermIndex().getIndex(),
-                                    LogProtoUtils.toLogEntryProto(
-                                            members, null, members.getLogEntryIndex()))
-                            .encode();
-                });
+    public static CompletableFuture<byte[]> answer(
+            byte[] payload, ReadIndex reads, RaftServer.Division division) {
+        CompletableFuture<?> confirmation =
+                payload.length == 0 ? reads.await() : CompletableFuture.completedFuture(null);
+        return confirmation.thenApply(_ -> {
+            RaftConfiguration members = division.getRaftConf();
+            return new Answer(
+                            division.getInfo().isLeader(),
+                            division.getInfo().getCurrentTerm(),
+                            division.getStateMachine().getLastAppliedTermIndex().getIndex(),
+                            LogProtoUtils.toLogEntryProto(
+                                    members, null, members.getLogEntryIndex()))
+                    .encode();
+        });
     }
 
-    /// Asks each of the others once for a quorum. Prefers the leader, because it keeps its log for
-    /// a member that fetches its state.
-    public Optional<Member> find() {
+    /// Asks each of the others once for a quorum.
+    public Optional<Member> findQuorum() {
+        return find(others, this::askConfirmed);
+    }
+
+    /// Asks each of the others once for a state that fits this member's log.
+    ///
+    /// @param failed the sources of failed copies, in order, which are chosen only for lack of
+    ///   others
+    public Optional<Member> findState(List<Member> failed) {
+        List<Member> untried = others.stream().filter(other -> !failed.contains(other)).toList();
+        return find(untried, this::askForState).or(() -> find(failed, this::askForState));
+    }
+
+    /// Prefers the leader, because it keeps its log for a member that fetches its state.
+    private static Optional<Member> find(
+            List<Member> members, CheckedFunction<Member, Answer, IOException> ask) {
         Optional<Member> follower = Optional.empty();
-        for (Member other : others) {
+        for (Member other : members) {
             try {
-                if (ask(other).leads) {
+                if (ask.apply(other).leads) {
                     return Optional.of(other);
                 }
                 follower = Optional.of(other);
             } catch (IOException failure) {
-                LOG.debug("{} confirms no quorum: {}", other.address(), failure.getMessage());
+                LOG.debug("{} cannot help: {}", other.address(), failure.getMessage());
             }
         }
         return follower;
@@ -121,10 +146,10 @@ public final class RepairSource implements AutoCloseable {
 
     /// The present term of a member that has a quorum.
     public long termOf(Member source) throws IOException {
-        return ask(source).term;
+        return askConfirmed(source).term;
     }
 
-    /// Fetches a state with all that is committed now, and prepares this member's log for it.
+    /// Fetches the present state of `source`, and prepares this member's log for it.
     ///
     /// @param verify throws if the checkpoint in a directory is damaged
     /// @param install moves the verified checkpoint into place
@@ -132,16 +157,23 @@ public final class RepairSource implements AutoCloseable {
             throws IOException {
         Path fetched = settings.incoming().resolveSibling("repair.incoming");
         try {
+            Answer before = askForState(source);
             LogPosition position =
                     await(
                             checkpoints.fetch(
-                                    source.id(), ask(source).applied, copy -> move(copy, fetched)));
+                                    source.id(),
+                                    List.of(),
+                                    before.applied,
+                                    copy -> move(copy, fetched)));
             verify.accept(fetched);
-            LogEntryProto configuration = ask(source).configuration;
-            if (configuration.getIndex() > position.index()) {
-                throw new IOException("the leader or the members changed during the copy");
-            }
-            new LogRepair(settings).prepareFor(position, configuration);
+            LogEntryProto after = ask(source, AT_ONCE).configuration;
+            // Each election writes the same members again, which must not cost the copy.
+            boolean same =
+                    after.getConfigurationEntry()
+                            .equals(before.configuration.getConfigurationEntry());
+            log.prepareFor(
+                    position,
+                    same && after.getIndex() > position.index() ? before.configuration : after);
             install.accept(fetched);
         } finally {
             Directories.delete(fetched);
@@ -158,9 +190,40 @@ public final class RepairSource implements AutoCloseable {
         }
     }
 
-    private Answer ask(Member other) throws IOException {
+    /// A member that has applied less than this one may only be waiting for its vote. But one that
+    /// is behind although it has a quorum belongs to another past.
+    private Answer askForState(Member other) throws IOException {
+        Answer now = ask(other, AT_ONCE);
+        boolean fits = log.canFollow(now.term, now.applied);
+        if (fits && log.isContinuedBy(now.term, now.applied)) {
+            return now;
+        }
+        Answer confirmed;
+        try {
+            confirmed = ask(other, CONFIRMED);
+        } catch (IOException noQuorum) {
+            if (fits) {
+                return now;
+            }
+            throw noQuorum;
+        }
+        return requireContinued(confirmed);
+    }
+
+    private Answer askConfirmed(Member other) throws IOException {
+        return requireContinued(ask(other, CONFIRMED));
+    }
+
+    private Answer requireContinued(Answer answer) throws IOException {
+        if (!log.isContinuedBy(answer.term, answer.applied)) {
+            throw new IOException("it lacks entries that this member has applied");
+        }
+        return answer;
+    }
+
+    private Answer ask(Member other, byte[] payload) throws IOException {
         channels.setAddress(other);
-        var reply = channels.call(other.id(), KIND, new byte[0], CALL_TIMEOUT);
+        var reply = channels.call(other.id(), KIND, payload, CALL_TIMEOUT);
         Answer answer = Answer.decode(await(reply.thenApply(PeerReply::unwrap)));
         RaftConfiguration members = LogProtoUtils.toRaftConfiguration(answer.configuration);
         if (members.getPeer(
@@ -168,9 +231,7 @@ public final class RepairSource implements AutoCloseable {
                 == null) {
             throw new IOException("this member is not in its configuration");
         }
-        if (!new LogRepair(settings).isContinuedBy(answer.term, answer.applied)) {
-            throw new IOException("it lacks entries that this member has applied");
-        }
+
         return answer;
     }
 

@@ -13,7 +13,6 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,8 +20,12 @@ import java.util.stream.Stream;
 /// Judges one member from its [Vitals] and the reports of its peers.
 ///
 /// A member is *sick* from the round in which a symptom has lasted long enough, until it has been
-/// without one for a while and has caught up. It *steps aside* only while the others are a healthy
-/// quorum.
+/// without one for a while and has caught up. There are three *ranks*: healthy; impaired, which is
+/// sick but still commits and applies; and stuck, which hangs or is cut off. A member *steps aside*
+/// only while a quorum of the others ranks above it.
+///
+/// A damaged member is impaired, and its repair needs a restart. It is *spared* for that only while
+/// the others are a quorum that has caught up.
 ///
 /// The verdicts depend on nothing but the arguments so far. Time is counted in rounds, so that a
 /// pause of the process, however long, is one round.
@@ -55,6 +58,10 @@ final class HealthJudge {
     static final int MAX_RECOVERY_ROUNDS = 120;
     private static final int RELAPSE_ROUNDS = 60;
 
+    /// A damaged member stops after the others could spare it for so long. Its clients have left by
+    /// then, and another damaged member has heard of it.
+    static final int SPARED_ROUNDS = 4;
+
     /// A sync is slow if it takes [#SLOW_FACTOR] times as long as those of a quorum, and longer
     /// than this, which a sound rotating disk doesn't.
     private static final Duration SLOW_SYNC = Duration.ofMillis(25);
@@ -67,9 +74,14 @@ final class HealthJudge {
     /// Of the last [#SYMPTOM_ROUNDS] rounds that had a sync.
     private final Deque<Long> syncNanos = new ArrayDeque<>(Collections.nCopies(SYMPTOM_ROUNDS, 0L));
 
+    /// This member's applied index in the last [#SYMPTOM_ROUNDS] rounds.
+    private final Deque<Long> appliedIndexes = new ArrayDeque<>();
+
     private Optional<Part> sick = Optional.empty();
     private Optional<Part> lastSick = Optional.empty();
     private boolean aside;
+    private boolean stuck;
+    private long sparedRounds;
     private long cutOffRounds;
     private long wellRounds;
     private long leaderlessRounds;
@@ -81,7 +93,8 @@ final class HealthJudge {
 
     /// @param report for the other members
     /// @param needsSync whether the disk should be timed even if nothing is written
-    record Judgment(Verdict verdict, HealthReport report, boolean needsSync) {}
+    /// @param spared whether this member is damaged, and may stop for its repair
+    record Judgment(Verdict verdict, HealthReport report, boolean needsSync, boolean spared) {}
 
     HealthJudge(Duration round) {
         roundNanos = round.toNanos();
@@ -91,6 +104,9 @@ final class HealthJudge {
     Judgment judge(Vitals own, PeerView peers) {
         record(own, peers);
         symptom(own, peers).ifPresentOrElse(this::fallSick, () -> recover(own));
+        Optional<Part> hung =
+                stalledRounds.keySet().stream().filter(part -> hangs(part, own)).findFirst();
+        stuck = hung.isPresent() || hasSymptom(Part.NETWORK, own, peers);
         catchUpIndex =
                 peers.reports().stream()
                         .filter(this::isReplacement)
@@ -104,14 +120,14 @@ final class HealthJudge {
         boolean makesWay = sick.isPresent() && (aside || wellRounds == 0);
         aside = makesWay && roundsWithoutQuorum <= (aside ? RETURN_ROUNDS : 0);
         Set<Long> successors = makesWay ? successors(peers) : Set.of();
-        Optional<Part> hung =
-                stalledRounds.keySet().stream().filter(part -> hangs(part, own)).findFirst();
+        sparedRounds = own.damaged() && isSpared(peers) ? sparedRounds + 1 : 0;
         HealthReport report = report(own, peers);
         return new Judgment(
                 new Verdict(sick, hung, aside, successors, othersHaveRoom(peers)),
                 report,
                 report.has(Flag.COMPARES_SYNCS)
-                        || peers.count(peer -> peer.has(Flag.COMPARES_SYNCS)) > 0);
+                        || peers.count(peer -> peer.has(Flag.COMPARES_SYNCS)) > 0,
+                sparedRounds > SPARED_ROUNDS);
     }
 
     private void record(Vitals own, PeerView peers) {
@@ -121,6 +137,10 @@ final class HealthJudge {
         if (waitedNanos > 0 || own.syncNanos().isPresent()) {
             syncNanos.removeFirst();
             syncNanos.addLast(Math.max(waitedNanos, own.syncNanos().orElse(0)));
+        }
+        appliedIndexes.addLast(own.appliedIndex());
+        if (appliedIndexes.size() > SYMPTOM_ROUNDS) {
+            appliedIndexes.removeFirst();
         }
         cutOffRounds = peers.isCutOff() ? cutOffRounds + 1 : 0;
         leaderlessRounds =
@@ -146,6 +166,7 @@ final class HealthJudge {
             case READS -> hangs(part, own) || own.readFailed();
             case LINEAGE -> false;
             case SPACE -> own.space() == DiskSpace.FULL;
+            case FILES -> own.damaged();
             case NETWORK ->
                     cutOffRounds
                             >= CUT_OFF_ROUNDS
@@ -194,13 +215,28 @@ final class HealthJudge {
     }
 
     private boolean isReplacement(HealthReport peer) {
-        return peer.isFit() && (!isSick(Part.SPACE) || peer.has(Flag.HAS_ROOM));
+        return stuck
+                ? peer.works()
+                : peer.isFit() && (!isSick(Part.SPACE) || peer.has(Flag.HAS_ROOM));
+    }
+
+    /// Damaged members go one at a time, by their ids, and only while one member is intact. A
+    /// leader first hands over, unless it hangs.
+    private boolean isSpared(PeerView peers) {
+        long recent = appliedIndexes.getFirst();
+        return (stuck || !peers.leads())
+                && leaderlessRounds == 0
+                && peers.hasQuorumOf(peer -> peer.works() && peer.appliedIndex() >= recent)
+                && peers.count(peer -> peer.works() && !peer.has(Flag.DAMAGED)) > 0
+                && peers.count(peer -> peer.has(Flag.DAMAGED) && peer.member() < peers.self()) == 0;
     }
 
     /// A successor needs a quorum, but not a healthy one. This member is part of it if only its
     /// state is sick, because it still replicates then.
     private Set<Long> successors(PeerView peers) {
-        int ownVotes = isSick(Part.APPLY) || isSick(Part.READS) ? peers.ownVotes() : 0;
+        boolean replicates =
+                isSick(Part.APPLY) || isSick(Part.READS) || (isSick(Part.FILES) && !stuck);
+        int ownVotes = replicates ? peers.ownVotes() : 0;
         return peers.reports().stream()
                 .filter(this::isReplacement)
                 .filter(peer -> peers.isQuorum(ownVotes + peers.votesFor(peer)))
@@ -222,13 +258,16 @@ final class HealthJudge {
         if (peers.votes()) {
             flags.add(Flag.VOTES);
         }
-        if (sick.isEmpty() && !isInDoubt()) {
-            flags.add(Flag.HEALTHY);
+        if (!isInDoubt() && !isSick(Part.NETWORK) && !stuck) {
+            flags.add(sick.isEmpty() ? Flag.HEALTHY : Flag.IMPAIRED);
+        }
+        if (own.damaged()) {
+            flags.add(Flag.DAMAGED);
         }
         if (peers.leader().isPresent()) {
             flags.add(Flag.KNOWS_LEADER);
         }
-        if (peers.leader().equals(OptionalLong.of(peers.self()))) {
+        if (peers.leads()) {
             flags.add(Flag.LEADS);
         }
         if (own.space() == DiskSpace.ENOUGH) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
@@ -43,6 +44,8 @@ public final class HealthMonitor implements Health {
     private volatile Supplier<DiskSpace> space = () -> DiskSpace.ENOUGH;
     private volatile BooleanSupplier diverged = () -> false;
     private volatile Verdict verdict = Verdict.ALONE;
+    private final CompletableFuture<Void> spared = new CompletableFuture<>();
+    private volatile boolean damaged;
     private long readFailuresBefore;
     private long checkedNanos;
 
@@ -92,6 +95,12 @@ public final class HealthMonitor implements Health {
     }
 
     @Override
+    public void damaged(Runnable whenSpared) {
+        var _ = spared.thenRun(whenSpared);
+        damaged = true;
+    }
+
+    @Override
     public Verdict verdict() {
         return verdict;
     }
@@ -122,8 +131,10 @@ public final class HealthMonitor implements Health {
             syncs.probeIfIdle();
         }
         listeners.forEach(listener -> listener.accept(verdict));
-        // Last, because the log may be written to the disk that hangs.
         logChange(before, verdict);
+        if (judgment.spared() && !verdict.isSick(Part.LINEAGE)) {
+            spared.complete(null);
+        }
     }
 
     private Vitals measure() {
@@ -144,6 +155,7 @@ public final class HealthMonitor implements Health {
                 stalled,
                 syncNanos,
                 readFailed,
+                damaged,
                 space.get(),
                 appliedIndex.getAsLong(),
                 scheduling.nanos());
@@ -157,7 +169,7 @@ public final class HealthMonitor implements Health {
                             () -> LOG.info("this member is healthy again"));
         }
         if (now.aside() && !before.aside()) {
-            LOG.warn("stepping aside: clients are turned away, because the others are healthy");
+            LOG.warn("stepping aside: clients are turned away, because the others are healthier");
         } else if (before.aside() && !now.aside()) {
             LOG.info(
                     "serving clients again{}",

@@ -26,7 +26,11 @@ record HealthReport(
         COMPARES_SYNCS(8),
         KNOWS_LEADER(16),
         /// It does not withhold its vote.
-        VOTES(32);
+        VOTES(32),
+        /// It is not healthy, but it still commits and applies entries.
+        IMPAIRED(64),
+        /// It waits for its turn to stop for a repair.
+        DAMAGED(128);
 
         private final int bit;
 
@@ -57,6 +61,11 @@ record HealthReport(
     /// Whether the member can lead, and be part of a healthy quorum.
     boolean isFit() {
         return has(Flag.HEALTHY) && has(Flag.VOTES);
+    }
+
+    /// Whether the member can lead and be part of a quorum, for lack of a fit one.
+    boolean works() {
+        return (has(Flag.HEALTHY) || has(Flag.IMPAIRED)) && has(Flag.VOTES);
     }
 
     /// Whether calls between the two members work in both directions.

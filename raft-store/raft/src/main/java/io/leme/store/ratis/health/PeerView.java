@@ -21,6 +21,10 @@ record PeerView(
         return 2 * count > voters.size();
     }
 
+    boolean leads() {
+        return leader.equals(OptionalLong.of(self));
+    }
+
     /// 1 if this member counts towards a quorum, and 0 for a learner.
     int ownVotes() {
         return voters.contains(self) ? 1 : 0;

@@ -14,6 +14,7 @@ record Vitals(
         Set<Part> stalled,
         OptionalLong syncNanos,
         boolean readFailed,
+        boolean damaged,
         DiskSpace space,
         long appliedIndex,
         long schedulingDelayNanos) {}

@@ -72,6 +72,18 @@ public final class LogRepair {
                 && applied >= own.index();
     }
 
+    /// Whether this log has all that this member has acknowledged after entry `applied`, which a
+    /// member in `term` has applied.
+    public boolean canFollow(long term, long applied) throws IOException {
+        List<Segment> all = Segment.in(segments);
+        long own = AppliedMarker.open(settings.directory()).lastOnDisk();
+        boolean gapless =
+                all.isEmpty() ? own >= 0 && applied >= own : applied >= all.getFirst().first() - 1;
+        return gapless
+                && applied >= 0
+                && !Generations.isEarlier(term, MetadataFile.readTerm(segments));
+    }
+
     /// Sets all entries aside. The member may have acknowledged some that it now lacks, so it
     /// withholds its vote until a leader has refilled it ([HistoryMarker]).
     ///
@@ -85,14 +97,40 @@ public final class LogRepair {
 
     /// Prepares the log for a state that was fetched at `position`, which may be beyond its end.
     /// The member would otherwise miss the terms and the changes of members in between.
+    ///
+    /// @param configuration the last one in the log of the state's source
+    /// @throws IOException when the state does not fit this log. Nothing has changed then.
     public void prepareFor(LogPosition position, LogEntryProto configuration) throws IOException {
-        raiseTerm(position.term());
         var marker = AppliedMarker.open(settings.directory());
+        if (position.index() < marker.position().index() && !continues(position)) {
+            throw new IOException("its state belongs to another past than this member's log");
+        }
+        if (configuration.getIndex() > position.index()) {
+            if (continues(position)) {
+                // This log has every configuration up to the state, and its term.
+                return;
+            }
+            throw new IOException("the members changed during the copy");
+        }
+        raiseTerm(position.term());
         if (marker.isOlderThan(position.index())) {
             marker.forgetSynced();
         }
         MetadataFile.CONFIGURATION.write(segments, configuration.toByteArray());
         Directories.sync(segments);
+    }
+
+    /// Whether this log has the entry at `position`, or begins right after it.
+    private boolean continues(LogPosition position) throws IOException {
+        List<Segment> all = Segment.in(segments);
+        for (Segment segment : all.reversed()) {
+            if (segment.first() <= position.index()) {
+                SegmentScan scan =
+                        SegmentScan.of(segment.file(), segment.first(), position.index());
+                return scan.termOfWanted() == position.term();
+            }
+        }
+        return !all.isEmpty() && all.getFirst().first() == position.index() + 1;
     }
 
     private void raiseTerm(long term) throws IOException {

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CheckpointFetchTest {
     private static final LogPosition POSITION = new LogPosition(1, 0);
 
+    private final PeerTraffic traffic = new PeerTraffic();
     private final ManualTicker ticker = new ManualTicker();
     private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
     private final PeerEventLoop loop = new PeerEventLoop(Duration.ofMinutes(1));
@@ -66,7 +67,10 @@ class CheckpointFetchTest {
     void connect() throws IOException {
         leader = new Loopback((_, _, stream) -> recorder(stream));
         List<Member> members =
-                List.of(new Member(1, leader.address()), new Member(2, leader.address()));
+                List.of(
+                        new Member(1, leader.address()),
+                        new Member(2, leader.address()),
+                        new Member(3, leader.address()));
         var settings =
                 new RatisSettingsFixture(
                         directory,
@@ -76,8 +80,7 @@ class CheckpointFetchTest {
                         leader.address(),
                         new Timing(100, 1000),
                         Optional.empty());
-        var channels =
-                new PeerChannels(settings.settings(), loop, new PeerTraffic(), () -> Lineage.NONE);
+        var channels = new PeerChannels(settings.settings(), loop, traffic, () -> Lineage.NONE);
         fetch = new CheckpointFetch(channels, directory.resolve("in"), ticker);
     }
 
@@ -148,7 +151,10 @@ class CheckpointFetchTest {
         for (int attempt = 0; attempt < 2; attempt++) {
             result =
                     fetch.fetch(
-                            2, 0, _ -> CompletableFuture.failedFuture(new IOException("damaged")));
+                            2,
+                            List.of(),
+                            0,
+                            _ -> CompletableFuture.failedFuture(new IOException("damaged")));
             Call call = calls.take();
             call.send(new CheckpointFrame.Position(POSITION));
             call.send(new CheckpointFrame.End(0));
@@ -158,11 +164,41 @@ class CheckpointFetchTest {
             pass(Duration.ofSeconds(1));
         }
 
-        assertThatThrownBy(() -> get(fetch.fetch(2, 0, _ -> new CompletableFuture<>())))
-                .hasMessageContaining("last checkpoint was refused");
+        assertThatThrownBy(() -> get(fetch.fetch(2, List.of(), 0, _ -> new CompletableFuture<>())))
+                .hasMessageContaining("has just failed");
         assertThat(calls).isEmpty();
         pass(Duration.ofSeconds(1));
         assertThat(ask().request.files()).isEmpty();
+    }
+
+    @Test
+    void aCopyThatCannotFitEndsBeforeItsFilesAndIsNotRepeatedAtOnce() throws Exception {
+        Call call = ask();
+        call.send(new CheckpointFrame.Size(1L << 60));
+        call.send(new CheckpointFrame.Position(POSITION));
+
+        assertThatThrownBy(() -> get(result)).hasMessageContaining("no room for a copy");
+        assertThatThrownBy(() -> get(fetch.fetch(2, List.of(), 0, _ -> new CompletableFuture<>())))
+                .hasMessageContaining("has just failed");
+    }
+
+    @Test
+    void theNextMemberIsAskedWhenTheLeaderCannotSend() throws Exception {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            result = fetch.fetch(2, List.of(3L), 0, _ -> new CompletableFuture<>());
+            calls.take().stream.fail(new StreamException(GrpcCode.UNAVAILABLE, "cannot read"));
+            assertThatThrownBy(() -> get(result)).hasMessageContaining("cannot read");
+        }
+        pass(Duration.ofSeconds(1));
+
+        result = fetch.fetch(2, List.of(3L), 0, _ -> CompletableFuture.completedFuture(null));
+        Call call = calls.take();
+        call.send(new CheckpointFrame.Position(POSITION));
+        call.send(new CheckpointFrame.End(0));
+        call.stream.complete();
+
+        assertThat(get(result)).isEqualTo(POSITION);
+        assertThat(traffic.of(3).receivedSnapshots().successes()).isOne();
     }
 
     @Test
@@ -200,7 +236,7 @@ class CheckpointFetchTest {
     }
 
     private Call ask() throws InterruptedException {
-        result = fetch.fetch(2, 0, _ -> CompletableFuture.completedFuture(null));
+        result = fetch.fetch(2, List.of(), 0, _ -> CompletableFuture.completedFuture(null));
         return calls.take();
     }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A round is half a second, and member 0 leads.
@@ -28,6 +29,7 @@ class HealthJudgeTest {
         HUNG_READ(Part.READS),
         FAILED_READ(Part.READS),
         FULL_DISK(Part.SPACE),
+        DAMAGE(Part.FILES),
         BLOCKED_IN(Part.NETWORK),
         BLOCKED_OUT(Part.NETWORK);
 
@@ -188,6 +190,62 @@ class HealthJudgeTest {
         assertThat(members.aside()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "HUNG_SYNC, FULL_DISK",
+        "HUNG_APPLY, DAMAGE",
+        "BLOCKED_OUT, FULL_DISK",
+        "HUNG_READ, FAILED_READ"
+    })
+    void aStuckLeaderYieldsToFollowersThatAreOnlyImpaired(Fault worse, Fault lesser) {
+        begin(lesser, members.get(1));
+        begin(lesser, members.get(2));
+        members.run(30);
+        begin(worse, members.get(0));
+
+        members.run(2 * FOUR_SECONDS);
+
+        assertThat(members.aside()).containsExactly(0L);
+        assertThat(members.get(0).verdict.successors()).containsExactlyInAnyOrder(1L, 2L);
+    }
+
+    @Test
+    void aDamagedMemberIsSparedOnlyByAQuorumThatHasCaughtUp() {
+        members.isolate(2);
+        members.get(2).appliedIndex--;
+        members.run(FOUR_SECONDS);
+        begin(Fault.DAMAGE, members.get(1));
+        members.run(30);
+        assertThat(members.get(1).spared).isFalse();
+
+        members.blocked = (_, _) -> false;
+        members.run(30);
+        assertThat(members.get(1).spared).isFalse();
+
+        members.get(2).appliedIndex++;
+        members.run(FOUR_SECONDS);
+        assertThat(members.get(1).spared).isTrue();
+    }
+
+    @Test
+    void damagedMembersStopOneAtATimeAndNotWhileTheyLead() {
+        begin(Fault.DAMAGE, members.get(0));
+        begin(Fault.DAMAGE, members.get(1));
+        members.run(30);
+        assertThat(members.all).noneMatch(each -> each.spared);
+        assertThat(members.get(0).verdict.successors()).containsExactly(2L);
+
+        members.leader = OptionalLong.of(2);
+        members.run(30);
+        assertThat(members.all).filteredOn(each -> each.spared).containsExactly(members.get(0));
+
+        members.isolate(0);
+        for (int round = 0; round < 30; round++) {
+            members.run(1);
+            assertThat(members.get(1).spared).isFalse();
+        }
+    }
+
     @Test
     void membersThatElectNobodyAreNoHealthyQuorum() {
         begin(Fault.SLOW_SYNC, members.get(0));
@@ -245,6 +303,7 @@ class HealthJudgeTest {
             case SLOW_SYNC -> member.syncMillis = 100;
             case HUNG_SYNC, HUNG_APPLY, HUNG_READ -> member.stalled = Set.of(fault.part);
             case FAILED_READ -> member.readsFail = true;
+            case DAMAGE -> member.damaged = true;
             case FULL_DISK -> member.space = DiskSpace.FULL;
             case BLOCKED_IN -> members.blocked = members.blocked.or((_, to) -> to == member.id);
             case BLOCKED_OUT ->
@@ -258,6 +317,7 @@ class HealthJudgeTest {
             each.syncMillis = 2;
             each.stalled = Set.of();
             each.readsFail = false;
+            each.damaged = false;
             each.space = DiskSpace.ENOUGH;
         }
     }

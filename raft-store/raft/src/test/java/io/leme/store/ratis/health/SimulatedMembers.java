@@ -70,6 +70,8 @@ final class SimulatedMembers {
         long appliedIndex = 100;
         DiskSpace space = DiskSpace.ENOUGH;
         boolean readsFail;
+        boolean damaged;
+        boolean spared;
         boolean idle;
         boolean votes = true;
         boolean earlierRelease;
@@ -97,6 +99,7 @@ final class SimulatedMembers {
             timesAside += judgment.verdict().aside() && !verdict.aside() ? 1 : 0;
             verdict = judgment.verdict();
             probes = judgment.needsSync();
+            spared = judgment.spared();
             report = HealthReport.decode(judgment.report().encode());
             for (Member other : all) {
                 if (other.id != id && !blocked.test(id, other.id)) {
@@ -118,7 +121,13 @@ final class SimulatedMembers {
                             ? OptionalLong.empty()
                             : OptionalLong.of(syncMillis * random.nextLong(500_000, 1_500_000));
             return new Vitals(
-                    stalled, sync, readsFail, space, appliedIndex, schedulingMillis * 1_000_000);
+                    stalled,
+                    sync,
+                    readsFail,
+                    damaged,
+                    space,
+                    appliedIndex,
+                    schedulingMillis * 1_000_000);
         }
 
         private PeerView view() {

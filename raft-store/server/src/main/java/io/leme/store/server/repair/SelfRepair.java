@@ -20,17 +20,19 @@ import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Repairs the damage that a [DamageJournal] has noted, at the start of a member. A finding stays
 /// until its repair is complete, so a repair that is interrupted is repeated.
 ///
-/// - A damaged state is replaced by a verified copy from a member that has a quorum. The member
-///   keeps all that it has acknowledged, so it votes at once.
+/// - A damaged state is replaced by a verified copy from any member, with or without a quorum. The
+///   member keeps all that it has acknowledged, so it votes at once.
 /// - A damaged log is repaired without the others where this member has the same data twice.
 ///   Otherwise its entries are given up, once the others have shown a quorum.
 ///
@@ -115,7 +117,7 @@ public final class SelfRepair {
             return "To recover, " + restore;
         }
         return """
-        If the other members have a quorum, start this one again, or replace it: \
+        If the other members run, start this one again, or replace it: \
         'etcdctl member remove %x', 'etcdctl member add', and a start with an empty \
         directory. If they cannot get one, start an intact member with \
         --force-new-cluster, or %s\
@@ -135,8 +137,9 @@ public final class SelfRepair {
     private String repairState() throws IOException {
         BackendFactory backends = RocksBackend::open;
         try (var source = new RepairSource(settings, others)) {
-            for (int copies = 1; ; copies++) {
-                Member member = awaitQuorum(source);
+            List<Member> failed = new ArrayList<>();
+            while (true) {
+                Member member = await(() -> source.findState(failed), "has a state that fits");
                 try {
                     source.fetch(
                             member,
@@ -144,10 +147,13 @@ public final class SelfRepair {
                             new StateDirectory(state)::replaceDamaged);
                     return "with a copy from member " + Long.toHexString(member.id());
                 } catch (IOException | StorageException failure) {
-                    if (copies == MAX_COPIES) {
+                    failed.add(member);
+                    if (failed.size() >= Math.max(MAX_COPIES, others.size())) {
                         throw new IOException("no copy succeeds: " + failure.getMessage(), failure);
                     }
                     LOG.warn("the state is copied again: {}", failure.getMessage());
+                    // Outlasts the pause that follows a failed transfer.
+                    LockSupport.parkNanos(Duration.ofSeconds(failed.size()).toNanos());
                 }
             }
         }
@@ -161,27 +167,27 @@ public final class SelfRepair {
             return "from this member's own files";
         } catch (UnusableLogException lost) {
             try (var source = new RepairSource(settings, others)) {
-                log.dropEntries(source.termOf(awaitQuorum(source)));
+                log.dropEntries(source.termOf(await(source::findQuorum, "confirms a quorum")));
             }
             return "by setting its entries aside; this member does not vote until it is refilled";
         }
     }
 
-    private Member awaitQuorum(RepairSource source) throws IOException {
+    private Member await(Supplier<Optional<Member>> search, String condition) throws IOException {
         if (others.isEmpty()) {
             throw new IOException("there is no other member");
         }
         Duration timeout = Duration.ofMillis(settings.timing().electionMillis());
         long deadline = Ticker.SYSTEM.nanos() + WAITED_ELECTION_TIMEOUTS * timeout.toNanos();
-        LOG.info("the repair waits for a quorum of the other members");
+        LOG.info("the repair waits for a member that {}", condition);
         do {
-            Optional<Member> found = source.find();
+            Optional<Member> found = search.get();
             if (found.isPresent()) {
                 return found.get();
             }
             LockSupport.parkNanos(timeout.toNanos() / 2);
         } while (Ticker.SYSTEM.nanos() - deadline < 0);
-        throw new IOException("no other member of this release confirms a quorum");
+        throw new IOException("no other member of this release " + condition);
     }
 
     /// An operator may have put good files back, or the fault may have been in memory.
