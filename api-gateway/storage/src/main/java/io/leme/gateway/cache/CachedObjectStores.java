@@ -70,7 +70,7 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
 
     @Override
     public void close(StoredType type) {
-        for (CachedObjectStore each : opened) {
+        for (CachedObjectStore each : List.copyOf(opened)) {
             if (each.type().equals(type)) {
                 opened.remove(each);
                 byGroup.computeIfPresent(

@@ -75,9 +75,9 @@ record RecreationClient(
                     far.send(
                             "POST",
                             BOATS,
-                            "{'apiVersion':'verify.example/v1','kind':'Boat','metadata':{'name':'b%d'},"
-                                            .formatted(field)
-                                    + "'f%d':'set'}".formatted(field));
+                            "{'apiVersion':'verify.example/v1','kind':'Boat',"
+                                    + "'metadata':{'name':'b%1$d'},'f%1$d':'set'}"
+                                            .formatted(field));
             if (boat.succeeded()) {
                 created.add(uid(boat));
             }
