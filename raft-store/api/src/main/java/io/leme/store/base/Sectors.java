@@ -14,16 +14,21 @@ public final class Sectors {
 
     private Sectors() {}
 
+    /// As [FileChannel#read(ByteBuffer, long)].
+    public interface Source {
+        int read(ByteBuffer target, long position) throws IOException;
+    }
+
     /// @throws IOException when the file cannot be opened
     public static boolean hasUnreadable(Path file, long from, long bytes) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             long present = Math.min(bytes, channel.size() - from);
-            return readableBytes(channel, from, present) < present;
+            return readableBytes(channel::read, from, present) < present;
         }
     }
 
     /// How many of the `bytes` at `from` lie before the first unreadable page.
-    public static long readableBytes(FileChannel file, long from, long bytes) throws IOException {
+    public static long readableBytes(Source file, long from, long bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(STEP_BYTES);
         int step = STEP_BYTES;
         for (long done = 0; done < bytes; ) {

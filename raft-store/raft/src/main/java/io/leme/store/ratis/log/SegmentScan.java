@@ -40,7 +40,7 @@ record SegmentScan(
             long size = channel.size();
             requireSegmentSize(file, size);
             // Read first, because an unreadable sector of a mapped file is no IOException.
-            long readable = Sectors.readableBytes(channel, 0, size);
+            long readable = Sectors.readableBytes(channel::read, 0, size);
             ByteBuffer bytes =
                     channel.map(FileChannel.MapMode.READ_ONLY, 0, readable, arena).asByteBuffer();
             SegmentScan scan = scan(bytes, firstIndex, wanted, _ -> {});
