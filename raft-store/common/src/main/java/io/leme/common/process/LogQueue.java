@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
     static final int MAX_BYTES = 1 << 20;
 
-    private static final int EVENT_BYTES = 512;
+    private static final long EVENT_BYTES = 512;
     private static final int TRACE_BYTES = 8 << 10;
     private static final String NAME = "queue";
     private static final Duration MAX_WAIT = Duration.ofSeconds(1);

@@ -231,7 +231,6 @@ public final class RepairSource implements AutoCloseable {
                 == null) {
             throw new IOException("this member is not in its configuration");
         }
-
         return answer;
     }
 
