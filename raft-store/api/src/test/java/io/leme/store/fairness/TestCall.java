@@ -10,7 +10,7 @@ public final class TestCall implements Requester {
         flow = new Flow(identity, connection);
     }
 
-    void cancel() {
+    public void cancel() {
         cancelled = true;
     }
 

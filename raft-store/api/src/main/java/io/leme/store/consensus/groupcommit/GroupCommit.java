@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// Puts many commands into one log entry (group commit).
 ///
 /// A command leaves at once when no entry is in flight. Otherwise it waits with others until
-/// [EntryPacing] lets the next entry leave, so batches grow with the load.
+/// [EntryPacing] lets the next entry leave, so batches grow with the load. A write whose call has
+/// ended by then does not leave.
 ///
 /// An entry that is certainly not in the log is sent again, under a new sequence number, until its
 /// commands time out. One whose outcome is unknown is never sent again: its commands are answered
@@ -400,8 +401,9 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
             }
             List<Proposal> alive = new ArrayList<>();
             long now = ticker.nanos();
-            old.proposals.forEach(
-                    proposal -> (isExpired(proposal, now) ? expired : alive).add(proposal));
+            queue.withoutAbandoned(old.proposals)
+                    .forEach(
+                            proposal -> (isExpired(proposal, now) ? expired : alive).add(proposal));
             expired.forEach(queue::release);
             if (!alive.isEmpty()) {
                 next = inFlight.begin(alive, old.leftNanos);
@@ -424,6 +426,8 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         lock.lock();
         try {
             queue.tick();
+            queue.takeAbandoned()
+                    .forEach(each -> failures.add(() -> fail(each, StoreError.TIMEOUT)));
             // A command that left with no time to spare would end with an unknown outcome.
             long longestHoldNanos = limits.timeout().toNanos() / 8 * 7;
             StoreError refusal =

@@ -40,18 +40,27 @@ final class InFlightEntries {
 
     /// Begins the next entry, or returns null if none is due.
     @Nullable InFlightEntry beginNext(Ticker ticker) {
+        for (List<Proposal> due = removeDue(); !due.isEmpty(); due = removeDue()) {
+            List<Proposal> awaited = queue.withoutAbandoned(due);
+            if (!awaited.isEmpty()) {
+                return begin(awaited, ticker.nanos());
+            }
+        }
+        return null;
+    }
+
+    private List<Proposal> removeDue() {
         queue.admitDue();
         if (!queue.isEmpty()) {
             boolean singly =
                     leaderBatching.appliesTo(commandsInSlots + queue.size())
                             && queue.bytes() <= queue.size() * BatchDelay.SMALL_ENVELOPE_BYTES;
             if (isNextDue(singly)) {
-                return begin(
-                        singly ? List.of(queue.remove()) : queue.removeBatch(), ticker.nanos());
+                return singly ? List.of(queue.remove()) : queue.removeBatch();
             }
         }
         Proposal large = queue.pollAlone();
-        return large == null ? null : begin(List.of(large), ticker.nanos());
+        return large == null ? List.of() : List.of(large);
     }
 
     private boolean isNextDue(boolean singly) {

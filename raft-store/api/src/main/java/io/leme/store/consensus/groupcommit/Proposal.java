@@ -1,8 +1,10 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.command.Author;
+import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
+import io.leme.store.command.TxnOperation;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.fairness.Flow;
 import io.leme.store.fairness.Requester;
@@ -76,6 +78,13 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
     /// A client's large command has an envelope of its own, so that no small one waits for it.
     boolean leavesAlone() {
         return lane == WriteLane.LARGE && !requester.equals(Requester.MEMBER);
+    }
+
+    /// Whether this is a change of keys whose call has ended. Other commands may outlive their
+    /// call, as the alarm does that a refused write raises.
+    boolean isAbandoned() {
+        Command own = command instanceof CallerCommand caller ? caller.command() : command;
+        return own instanceof TxnOperation && requester.isCancelled();
     }
 
     int bytes() {

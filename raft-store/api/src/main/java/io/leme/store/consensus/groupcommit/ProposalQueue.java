@@ -30,6 +30,7 @@ final class ProposalQueue {
     private final Map<WriteLane, LaneAdmission> lanes = new EnumMap<>(WriteLane.class);
     private final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
     private final ArrayDeque<Proposal> leavingAlone = new ArrayDeque<>();
+    private final List<Proposal> abandoned = new ArrayList<>();
     private long bytes;
     private long heldBytes;
     private long periodStartNanos;
@@ -146,6 +147,27 @@ final class ProposalQueue {
         laneOf(proposal).release(proposal);
     }
 
+    /// Returns those of the removed commands that may leave. The others are released and kept for
+    /// [#takeAbandoned].
+    List<Proposal> withoutAbandoned(List<Proposal> leaving) {
+        List<Proposal> awaited = new ArrayList<>(leaving.size());
+        for (Proposal proposal : leaving) {
+            if (proposal.isAbandoned()) {
+                release(proposal);
+                abandoned.add(proposal);
+            } else {
+                awaited.add(proposal);
+            }
+        }
+        return awaited;
+    }
+
+    List<Proposal> takeAbandoned() {
+        List<Proposal> taken = List.copyOf(abandoned);
+        abandoned.clear();
+        return taken;
+    }
+
     /// Has to be called several times a second.
     void tick() {
         if (ticker.nanos() - periodStartNanos >= PERIOD.toNanos()) {
@@ -203,6 +225,7 @@ final class ProposalQueue {
         List<Proposal> all = new ArrayList<>(proposals);
         all.addAll(removeHeld(_ -> true));
         all.addAll(leavingAlone);
+        all.addAll(takeAbandoned());
         leavingAlone.clear();
         proposals.clear();
         bytes = 0;

@@ -195,6 +195,21 @@ class FairProposalsTest {
         assertThat(write).isCompletedWithValue(DONE);
     }
 
+    @Test
+    void aWriteThatStillWaitsEndsWithItsCall() {
+        flood(LARGE, 5);
+        var ended = new TestCall("host", 3);
+        Command late = put(400_000);
+        CompletableFuture<Result> write = propose(late, ended);
+        ended.cancel();
+        commandsUntil(propose(LARGE, heavy));
+        proposals.expire();
+
+        assertThat(errorOf(write)).isEqualTo(StoreError.TIMEOUT);
+        assertThat(log.entries).noneMatch(entry -> entry.commands().contains(late));
+        commandsUntil(propose(new GrantLease(1, 5), ended));
+    }
+
     private GroupCommit withLargeBatchesFrom(int bytes) {
         return new GroupCommit(
                 1,

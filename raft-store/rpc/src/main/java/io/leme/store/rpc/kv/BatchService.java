@@ -149,7 +149,7 @@ public final class BatchService implements ServerCallHandler<TxnsRequest, TxnsRe
 
         @Override
         public boolean isCancelled() {
-            return false;
+            return batch.isCancelled();
         }
 
         @Override
